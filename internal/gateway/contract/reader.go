@@ -25,7 +25,7 @@ type reader struct {
 	fieldCount  int      // number of fields in the last skipped object
 	longestName int      // length in bytes of its longest field name
 
-	// rejectsEmptyIn makes an empty $in a violation unless the field has another operator. Batch operations set it,
+	// rejectsEmptyIn makes a filter field with no operator, or only an empty $in, a violation. Batch operations set it,
 	// because ignoring the field would apply them to more entities than the caller selected.
 	rejectsEmptyIn bool
 }

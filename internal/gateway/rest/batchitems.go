@@ -65,7 +65,7 @@ func (bh batchHandlers) finderFor(kind string) itemFinder {
 // ResumeBatchOperations resumes the item searches that a restart interrupted. Call it once after opening the cluster.
 // With several nodes, only stalled searches are resumed, because another node may still be running them.
 func (a *API) ResumeBatchOperations() error {
-	if several, _ := a.cluster.Role(); several {
+	if isReplicated, _ := a.cluster.Role(); isReplicated {
 		a.cluster.RunInBackground(a.batches().adoptStalledSearches)
 		return nil
 	}
@@ -88,7 +88,7 @@ func (bh batchHandlers) adoptStalledSearches(ctx context.Context) {
 			return
 		}
 		open, err := bh.api.cluster.BatchSearches()
-		if _, first := bh.api.cluster.Role(); !first || err != nil {
+		if _, leadsFirstPartition := bh.api.cluster.Role(); !leadsFirstPartition || err != nil {
 			clear(before)
 			continue
 		}
@@ -223,12 +223,13 @@ func (bh batchHandlers) addNextPage(ctx context.Context, s *itemSearch) error {
 			return err
 		}
 	}
-	known, err := execute[[]byte](ctx, bh.api, cmd)
-	// The page had already been added and may have ended elsewhere. Continue from the stored cursor to miss no item.
-	if err == nil && len(known) > 0 {
-		var further *itemSearch
-		if further, err = decodeItemSearch(known); err == nil {
-			next = *further
+	storedCursor, err := execute[[]byte](ctx, bh.api, cmd)
+	// AddItems returns a cursor if this page was added before, possibly with other items. Continuing from that cursor
+	// misses no item.
+	if err == nil && len(storedCursor) > 0 {
+		var stored *itemSearch
+		if stored, err = decodeItemSearch(storedCursor); err == nil {
+			next = *stored
 			next.batch, next.find = s.batch, s.find
 		}
 	}
@@ -252,9 +253,9 @@ func searchItemPage[R any](
 }
 
 // instanceFinder returns a finder for process instances that also match the given conditions.
-func (bh batchHandlers) instanceFinder(needs ...search.Condition) itemFinder {
+func (bh batchHandlers) instanceFinder(required ...search.Condition) itemFinder {
 	return func(ctx context.Context, q search.Query, newest int64) ([]batchop.Item, string, error) {
-		q.Conditions = append(q.Conditions[:len(q.Conditions):len(q.Conditions)], needs...)
+		q.Conditions = append(q.Conditions[:len(q.Conditions):len(q.Conditions)], required...)
 		if newest != 0 {
 			q.Conditions = append(q.Conditions, search.Condition{Field: "startDate", Op: search.Lte, Values: []any{newest}})
 		}
@@ -313,14 +314,14 @@ func (bh batchHandlers) incidentFinder(instances itemFinder) itemFinder {
 		for _, t := range in {
 			keys = append(keys, t.Key)
 		}
-		of := search.Query{
+		query := search.Query{
 			Conditions: []search.Condition{equals("state", "ACTIVE"),
 				{Field: "processInstanceKey", Op: search.In, Values: keys}},
 			Page: search.Page{Limit: itemPageSize},
 		}
 		var items []batchop.Item
 		for {
-			result, err := bh.api.view(ctx).Incidents(ctx, of)
+			result, err := bh.api.view(ctx).Incidents(ctx, query)
 			if err != nil {
 				return nil, "", searchProblem(err)
 			}
@@ -336,7 +337,7 @@ func (bh batchHandlers) incidentFinder(instances itemFinder) itemFinder {
 			if len(result.Items) < itemPageSize {
 				return items, end, nil
 			}
-			of.Page.After = result.End
+			query.Page.After = result.End
 		}
 	}
 }

@@ -106,6 +106,18 @@ func matchesEverything(q search.Query) bool {
 	return isEmpty(q.Conditions) && (len(q.Or) == 0 || slices.ContainsFunc(q.Or, isEmpty))
 }
 
+// rejectEmptyStrings returns a 400 problem if q selects by an empty string. That is usually an unset variable of the
+// caller, and it would match every row that has no value in the field.
+func rejectEmptyStrings(q search.Query) error {
+	for _, c := range append(slices.Concat(q.Or...), q.Conditions...) {
+		if (c.Op == search.Eq || c.Op == search.In || c.Op == search.Like) && slices.Contains(c.Values, "") {
+			return invalidField("filter", "must not compare "+c.Field+" with an empty string in a batch operation: "+
+				`set a value, or use {"$exists": false} to select items without one`)
+		}
+	}
+	return nil
+}
+
 func instanceQuery(filter *contract.ProcessInstanceFilter) search.Query {
 	return search.FromRequest(&contract.ProcessInstanceSearchQuery{Filter: filter})
 }
@@ -123,6 +135,9 @@ func (bh batchHandlers) createWithFinder(
 ) (*contract.BatchOperationCreatedResult, error) {
 	if matchesEverything(q) {
 		return nil, invalidField("filter", "must have at least one condition, because an empty filter selects everything")
+	}
+	if err := rejectEmptyStrings(q); err != nil {
+		return nil, err
 	}
 	key, err := execute[int64](ctx, bh.api, cmd)
 	if err != nil {
@@ -171,7 +186,7 @@ func (bh batchHandlers) prepareHistoryDeletion(
 	}
 	defer cancel()
 	key := int64(in.ResourceKey)
-	process, err := bh.api.view(ctx).ProcessDefinition(ctx, key)
+	process, err := bh.api.lookupView(ctx).ProcessDefinition(ctx, key)
 	if err == nil {
 		if err := bh.authorizeProcessHistoryDeletion(ctx, process); err != nil {
 			return nil, err
@@ -183,7 +198,7 @@ func (bh batchHandlers) prepareHistoryDeletion(
 	}
 	var requirements *record.DecisionRequirements
 	if errors.Is(err, search.ErrNotFound) {
-		requirements, err = bh.api.view(ctx).DecisionRequirement(ctx, key)
+		requirements, err = bh.api.lookupView(ctx).DecisionRequirement(ctx, key)
 	}
 	switch {
 	case errors.Is(err, search.ErrNotFound):

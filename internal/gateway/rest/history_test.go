@@ -101,9 +101,7 @@ func TestDeleteHistoryChecksPermissionsFirstAndWorksAfterDeletion(t *testing.T) 
 	s := openProtected(t)
 	admin, user, owner := s.as("ada"), s.as("bo"), identity.Ref{Type: identity.TypeUser, ID: "bo"}
 	admin.runScript(`POST /users {"username":"bo","password":"secret"} -> 201`)
-	s.grant(owner, "RESOURCE", "*", "DELETE_PROCESS", "DELETE_DRD")
-	s.grant(owner, "PROCESS_DEFINITION", "*", "READ_PROCESS_DEFINITION")
-	s.grant(owner, "DECISION_REQUIREMENTS_DEFINITION", "*", "READ")
+	s.grant(owner, "RESOURCE", "*", "DELETE_PROCESS", "DELETE_DRD") // but no permission to read the definitions
 	process := admin.deploy("plain.bpmn").text("deployments", 0, "processDefinition", "processDefinitionKey")
 	admin.runScript("POST /process-instances/" + admin.start("plain", `{}`) + "/cancellation {} -> 204")
 	admin.deploy("rating.dmn")
