@@ -71,7 +71,7 @@ func (s *store) Put(ctx context.Context, draft *document.Draft, meta document.Do
 			if existing.Upload == meta.Upload { // the upload succeeded, but its response was lost
 				return &meta, nil
 			}
-			if !s.isExpired(existing) {
+			if existing.Hash == "" || !s.isExpired(existing) { // an object without a hash belongs to another application
 				return nil, document.ErrExists
 			}
 			err = s.deleteVersion(ctx, meta.ID, version)

@@ -168,7 +168,8 @@ func testCamundaObjects(t *testing.T, f *fixture) {
 	}
 	options := &blob.WriterOptions{ContentType: "text/plain", Metadata: metadata}
 	must(t, f.bucket.WriteAll(t.Context(), f.objectName("a"), []byte("hello"), options))
-	must(t, f.bucket.WriteAll(t.Context(), f.objectName("foreign"), []byte("not a document"), nil))
+	expired := &blob.WriterOptions{Metadata: map[string]string{"expiresAt": "1960-01-01T00:00:00Z"}}
+	must(t, f.bucket.WriteAll(t.Context(), f.objectName("foreign"), []byte("not a document"), expired))
 	got, content, err := f.get(t, "a")
 	if err != nil || content != "hello" || got.Hash != "1234" || got.FileName != "a.txt" ||
 		got.ContentType != "text/plain" || got.Size != 5 || time.UnixMilli(got.ExpiresAt).UTC().Year() != 2999 {
@@ -177,6 +178,7 @@ func testCamundaObjects(t *testing.T, f *fixture) {
 	_, _, err = f.get(t, "foreign")
 	wantError(t, "read of a foreign object", err, document.ErrNotFound)
 	wantError(t, "deletion of a foreign object", f.Delete(t.Context(), "foreign"), document.ErrNotFound)
+	wantError(t, "upload over a foreign object", f.put(t, "a", document.Document{ID: "foreign"}), document.ErrExists)
 	if !f.hasObject(t, "foreign") {
 		t.Error("the foreign object was deleted")
 	}

@@ -1,8 +1,10 @@
 package telemetry
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -27,8 +29,8 @@ func FromEnvironment(environ []string) (*Options, error) {
 	if all := env["OTEL_EXPORTER_OTLP_ENDPOINT"]; endpoint == "" && all != "" {
 		endpoint = strings.TrimSuffix(all, "/") + "/v1/traces"
 	}
-	if exporter := env["OTEL_TRACES_EXPORTER"]; endpoint == "" || strings.EqualFold(env["OTEL_SDK_DISABLED"], "true") ||
-		exporter != "" && exporter != "otlp" {
+	exporters := strings.Fields(strings.ReplaceAll(cmp.Or(env["OTEL_TRACES_EXPORTER"], "otlp"), ",", " "))
+	if endpoint == "" || strings.EqualFold(env["OTEL_SDK_DISABLED"], "true") || !slices.Contains(exporters, "otlp") {
 		return nil, nil
 	}
 	if to, err := url.Parse(endpoint); err != nil || to.Host == "" || to.Scheme != "http" && to.Scheme != "https" {
@@ -63,7 +65,7 @@ func FromEnvironment(environ []string) (*Options, error) {
 	case "always_off":
 		return nil, nil
 	case "traceidratio":
-		ratio, err := strconv.ParseFloat(env["OTEL_TRACES_SAMPLER_ARG"], 64)
+		ratio, err := strconv.ParseFloat(cmp.Or(env["OTEL_TRACES_SAMPLER_ARG"], "1"), 64)
 		if err != nil || !(ratio >= 0 && ratio <= 1) {
 			return nil, fmt.Errorf("OTEL_TRACES_SAMPLER_ARG: expected a number from 0 to 1, found %q",
 				env["OTEL_TRACES_SAMPLER_ARG"])

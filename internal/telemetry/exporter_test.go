@@ -96,6 +96,9 @@ func TestFromEnvironment(t *testing.T) {
 			Ratio:      0.5,
 			Timeout:    500 * time.Millisecond,
 		},
+		endpoint + " OTEL_TRACES_EXPORTER=console,otlp OTEL_TRACES_SAMPLER=traceidratio": {
+			Endpoint: "http://c:4318/v1/traces", Headers: map[string]string{}, Attributes: tutti, Ratio: 1,
+		},
 		endpoint + " OTEL_SDK_DISABLED=true":         nil,
 		endpoint + " OTEL_TRACES_EXPORTER=none":      nil,
 		endpoint + " OTEL_TRACES_SAMPLER=always_off": nil,
