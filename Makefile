@@ -154,7 +154,8 @@ feel-diff: ## Compare 20,000 generated expressions with the program that FEEL_RE
 
 # The packages that run goroutines of their own. For all packages: make race RACE=./...
 RACE ?= . ./client/... ./tuttitest ./internal/auth/... ./internal/cluster/... ./internal/connector \
-	./internal/gateway/memory ./internal/readmodel/projection ./internal/storage/... ./internal/telemetry
+	./internal/gateway/memory ./internal/readmodel/projection ./internal/service ./internal/storage/... \
+	./internal/telemetry ./internal/watermark
 
 .PHONY: race
 race: ## Run the tests of the concurrent packages with the race detector (needs a C compiler)

@@ -47,7 +47,7 @@ func (m *Mark[P]) Wait(ctx context.Context, target P, stop <-chan struct{}) erro
 		if advanced == nil {
 			return nil
 		}
-		if err != nil {
+		if err != nil { // checked second, so that reaching the target takes precedence
 			return err
 		}
 		select {

@@ -86,9 +86,9 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (Cla
 		return nil, fmt.Errorf("the ID token's audience is %v, expected %q", audience, p.config.ClientID)
 	}
 	// Many providers put roles and groups only in the access token. An opaque access token is ignored.
-	if more, err := p.verifyJWT(ctx, accessToken); err == nil && more["sub"] == claims["sub"] {
-		for name, value := range more {
-			if _, discovery := claims[name]; !discovery {
+	if accessClaims, err := p.verifyJWT(ctx, accessToken); err == nil && accessClaims["sub"] == claims["sub"] {
+		for name, value := range accessClaims {
+			if _, exists := claims[name]; !exists {
 				claims[name] = value
 			}
 		}

@@ -145,8 +145,8 @@ func (p *Provider) signingKeys(ctx context.Context, id string) ([]jose.JSONWebKe
 		if p.keysErr != nil {
 			pause = retryInterval
 		}
-		idle := now.Sub(p.keysRequestedAt) >= pause || p.keysRequestedAt.IsZero()
-		want := now.Sub(p.keysFetchedAt) >= keyRefreshInterval || len(known) == 0
+		mayFetch := now.Sub(p.keysRequestedAt) >= pause || p.keysRequestedAt.IsZero()
+		needsFetch := now.Sub(p.keysFetchedAt) >= keyRefreshInterval || len(known) == 0
 		switch {
 		case p.keyFetchDone != nil && len(known) == 0:
 			wait := p.keyFetchDone
@@ -157,7 +157,7 @@ func (p *Provider) signingKeys(ctx context.Context, id string) ([]jose.JSONWebKe
 			case <-ctx.Done():
 				return nil, fmt.Errorf("%w: %w", ErrUnreachable, ctx.Err())
 			}
-		case want && idle && p.keyFetchDone == nil:
+		case needsFetch && mayFetch && p.keyFetchDone == nil:
 			p.keysRequestedAt, p.keyFetchDone = now, make(chan struct{})
 			go p.refreshKeys() // shared by all callers, so it does not use ctx
 			p.mu.Unlock()
@@ -194,14 +194,14 @@ func (p *Provider) refreshKeys() {
 }
 
 func (p *Provider) fetchKeys(ctx context.Context) ([]jose.JSONWebKey, error) {
-	at, err := p.resolveEndpoints(ctx)
+	urls, err := p.resolveEndpoints(ctx)
 	if err != nil {
 		return nil, err
 	}
 	var set struct {
 		Keys []json.RawMessage `json:"keys"`
 	}
-	if err := p.getJSON(ctx, at.KeysURL, &set); err != nil {
+	if err := p.getJSON(ctx, urls.KeysURL, &set); err != nil {
 		return nil, err
 	}
 	var keys []jose.JSONWebKey
@@ -212,7 +212,7 @@ func (p *Provider) fetchKeys(ctx context.Context) ([]jose.JSONWebKey, error) {
 		}
 	}
 	if len(keys) == 0 {
-		return nil, fmt.Errorf("%w: there are no keys at %s", ErrUnreachable, at.KeysURL)
+		return nil, fmt.Errorf("%w: there are no keys at %s", ErrUnreachable, urls.KeysURL)
 	}
 	return keys, nil
 }
@@ -280,7 +280,7 @@ func (p *Provider) runDiscovery() {
 		err = provider.Claims(&found)
 	}
 	if err != nil {
-		// may quote a page
+		// The error is shortened because it can contain a whole HTML page.
 		err = fmt.Errorf("%w: discovery at %s failed: %.400s", ErrUnreachable, p.config.Issuer, err.Error())
 	}
 	p.mu.Lock()
