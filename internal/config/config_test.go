@@ -366,3 +366,19 @@ func FuzzYAML(f *testing.F) {
 		_, _ = apply(&c, keys)
 	})
 }
+
+func TestRenamedKeysAreRejected(t *testing.T) {
+	if _, _, err := load(t, "tutti:\n  protection: on", nil, nil); err == nil ||
+		!strings.Contains(err.Error(), "use tutti.auth ") {
+		t.Errorf("tutti.protection: got %v, want an error that names tutti.auth", err)
+	}
+	for old, name := range renamedKeys {
+		if lookupSetter(normalize(name)) == nil {
+			t.Errorf("%s is not a setting", name)
+		}
+		_, _, err := load(t, "", []string{envName(old) + "=x"}, nil)
+		if err == nil || !strings.Contains(err.Error(), envName(name)) {
+			t.Errorf("%s: got %v, want an error that names %s", old, err, envName(name))
+		}
+	}
+}

@@ -108,8 +108,36 @@ var unsupportedSecurityKeys = []struct{ prefix, text string }{
 		"SSL bundles are not supported: set server.ssl.certificate and server.ssl.certificate-private-key"},
 }
 
+// renamedKeys maps the normalized former names of settings to their current names. They are rejected, because ignoring
+// them could start a server without authentication, tenant isolation, peers or backups.
+var renamedKeys = map[string]string{
+	"tutti.protection":        "tutti.auth",
+	"tutti.authentication":    "tutti.auth-method",
+	"tutti.tenants":           "tutti.multi-tenancy",
+	"tutti.hosts":             "tutti.allowed-hosts",
+	"tutti.tls.clients":       "tutti.tls.client-ca",
+	"tutti.oidc.keys":         "tutti.oidc.jwk-set-uri",
+	"tutti.oidc.login":        "tutti.oidc.authorization-uri",
+	"tutti.oidc.tokens":       "tutti.oidc.token-uri",
+	"tutti.oidc.redirect":     "tutti.oidc.redirect-uri",
+	"tutti.cluster.nodes":     "tutti.cluster.peers",
+	"tutti.cluster.secret":    "tutti.cluster.secret-file",
+	"tutti.cluster.patience":  "tutti.cluster.election-timeout",
+	"tutti.backup.folder":     "tutti.backup.dir",
+	"tutti.backup.age":        "tutti.backup.retention",
+	"tutti.upgradecopy":       "tutti.backup.before-upgrade",
+	"tutti.rebuildsearch":     "tutti.reindex",
+	"tutti.retention.age":     "tutti.history.retention",
+	"tutti.limits.body":       "tutti.max-body-size",
+	"tutti.limits.deployment": "tutti.max-deployment-size",
+	"tutti.limits.documents":  "tutti.max-documents-size",
+}
+
 // classifyKey returns the class and message for a key that matches no setting.
 func classifyKey(normalized, value string) (keyClass, string) {
+	if name, ok := renamedKeys[normalized]; ok {
+		return keyRejected, "this setting was renamed: use " + name + " or " + envName(name)
+	}
 	for _, prefix := range clientKeys {
 		if hasKeyPrefix(normalized, prefix) {
 			return keySilent, ""
