@@ -8,7 +8,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// ValueSeparator joins the values of a multi-valued field in ListFields. A condition holds if any value matches.
+// ValueSeparator joins the values of a multi-valued field in ListFields. $neq and $notIn must hold for all values,
+// and the other operators for at least one.
 const ValueSeparator = "\x00"
 
 // ListFields maps API field names to the accessors of an item in memory. An empty string is a missing value.
@@ -94,16 +95,21 @@ func (f ListFields[T]) matchesAll(item T, conditions []Condition) (bool, error) 
 		if err != nil {
 			return false, err
 		}
-		if !slices.ContainsFunc(strings.Split(field(item), ValueSeparator), func(text string) bool {
-			return matchesString(c.Op, text, values)
-		}) {
+		op, isNegated := c.Op, c.Op == Neq || c.Op == NotIn
+		if isNegated {
+			op = In
+		}
+		found := slices.ContainsFunc(strings.Split(field(item), ValueSeparator), func(text string) bool {
+			return matchesString(op, text, values)
+		})
+		if found == isNegated {
 			return false, nil
 		}
 	}
 	return true, nil
 }
 
-// matchesString evaluates an operator for a string. An empty string is a missing value.
+// matchesString evaluates an operator other than Neq and NotIn for a string. An empty string is a missing value.
 func matchesString(op Op, text string, values []operand) bool {
 	in := slices.ContainsFunc(values, func(v operand) bool { return v.v == text })
 	switch op {
@@ -111,8 +117,6 @@ func matchesString(op Op, text string, values []operand) bool {
 		return (text != "") == (values[0].v != int64(0))
 	case Eq, In:
 		return in
-	case Neq, NotIn:
-		return !in
 	}
 	value, _ := values[0].v.(string)
 	switch {

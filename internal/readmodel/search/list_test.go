@@ -85,3 +85,15 @@ func TestListRejectsInvalidQueries(t *testing.T) {
 		}
 	}
 }
+
+func TestListNegationExcludesItemsWithAnyMatchingValue(t *testing.T) {
+	fields := ListFields[string]{"events": func(s string) string { return s }}
+	items := []string{"", "a", "a" + ValueSeparator + "b", "b" + ValueSeparator + "c"}
+	for _, op := range []Op{Neq, NotIn} {
+		q := Query{Conditions: []Condition{{Field: "events", Op: op, Values: []any{"a"}}}, Page: Page{Limit: 10}}
+		r, err := List(slices.Values(items), fields["events"], fields, q)
+		if want := []string{items[0], items[3]}; err != nil || !slices.Equal(r.Items, want) {
+			t.Errorf("operator %v: got %q, %v, want %q", op, r.Items, err, want)
+		}
+	}
+}

@@ -107,6 +107,12 @@ func (a *Access) canReadScope(scope changeScope, names *projection.Dictionary) b
 	switch {
 	case !known:
 		return false
+	case scope.kind == record.KindBatchItem:
+		// A change does not say whether the item is a process or decision instance, so both permissions are required.
+		// Other callers still receive the change of the batch operation itself.
+		return a.Permissions[r.permission].All &&
+			a.canReadScope(changeScope{record.KindProcessInstance, scope.process}, names) &&
+			a.canReadScope(changeScope{record.KindDecisionInstance, scope.process}, names)
 	case r.isGlobal:
 		return a.Permissions[r.permission].All
 	case scope.process == 0:

@@ -83,3 +83,23 @@ func TestWatchReportsReassignment(t *testing.T) {
 		}
 	}
 }
+
+func TestWatchChecksProcessAndTenantOfBatchItems(t *testing.T) {
+	item := func(n int64, tenant, process string) *record.BatchItem {
+		return &record.BatchItem{Key: firstKey + n, Batch: firstKey, State: "ACTIVE", TenantID: tenant, DefinitionID: process}
+	}
+	whole := project(t, item(1, "a", "order"), item(2, "b", "order"), item(3, "a", "payroll"))
+	a := Access{Tenants: IDSet{Some: []string{"a"}}, Permissions: map[Permission]IDSet{}}
+	a.Permissions[ReadBatch] = IDSet{All: true}
+	a.Permissions[ReadDecisionInstance] = IDSet{All: true}
+	a.Permissions[ReadProcessInstance] = IDSet{Some: []string{"order"}}
+	watch, err := whole.reader.For(a).Watch(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	buffer := make([]projection.Change, 10)
+	n, _, _ := whole.reader.store.Changes(nil, buffer)
+	if got := watch.Filter(buffer[:n]); n != 3 || len(got) != 1 || got[0].Key != firstKey+1 {
+		t.Errorf("got %+v of %d changes, want only the first of 3", got, n)
+	}
+}
