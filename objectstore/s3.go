@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -69,7 +70,13 @@ func (s3Provider) requireVersion(request asFunc, version *blob.Attributes) {
 func (s3Provider) errorResponse(err error) errorResponse {
 	var response *awshttp.ResponseError
 	var apiErr smithy.APIError
-	if !errors.As(err, &response) || !errors.As(err, &apiErr) {
+	if !errors.As(err, &response) {
+		return errorResponse{}
+	}
+	if !errors.As(err, &apiErr) { // no S3 error document: for example, a proxy's HTML page
+		if status := response.HTTPStatusCode(); status >= http.StatusBadRequest {
+			return errorResponse{status: status, message: http.StatusText(status)}
+		}
 		return errorResponse{}
 	}
 	code := apiErr.ErrorCode()

@@ -233,6 +233,11 @@ func testTransientFailures(t *testing.T, f *fixture) {
 	})
 	_, _, err := f.get(t, "a")
 	wantError(t, "read", err, document.ErrUnavailable)
+	f.inject(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+		http.Error(w, "<html><hr>denied", http.StatusForbidden)
+	})
+	_, _, err = f.get(t, "a")
+	wantError(t, "read that a proxy denies, which is not transient", err, document.ErrStorage)
 }
 
 func testTruncatedDownload(t *testing.T, f *fixture) {
