@@ -22,7 +22,12 @@ import (
 // RPCs are encoded as CBOR with field names, so that different versions interoperate during a rolling upgrade.
 var (
 	wireEncoder = must(cbor.EncOptions{}.EncMode())
-	wireDecoder = must(cbor.DecOptions{MaxArrayElements: 1 << 24, MaxMapPairs: 1 << 24, MaxNestedLevels: 64}.DecMode())
+	wireDecoder = must(cbor.DecOptions{
+		MaxArrayElements: 1 << 24,
+		MaxMapPairs:      1 << 24,
+		MaxNestedLevels:  64,
+		UTF8:             cbor.UTF8DecodeInvalid, // a forwarded command must behave like a local one
+	}.DecMode())
 )
 
 func must[M any](mode M, err error) M {
