@@ -46,7 +46,7 @@ func optional(what, s string) string {
 	return ", " + what + " " + s
 }
 
-// optionalExpression is like optional for the source of an expression.
+// optionalExpression formats x as ", what source", or returns "" if x is empty.
 func optionalExpression(what string, x Expression) string { return optional(what, x.Source) }
 
 func bindingText(b Binding, tag string) string {

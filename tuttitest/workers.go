@@ -107,6 +107,7 @@ func (w *workerTracker) currentRound() int {
 	return w.round
 }
 
+// recordEmptyPoll records that worker found no jobs. round counts the waitIdle calls before the poll.
 func (w *workerTracker) recordEmptyPoll(worker *client.Worker, round int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

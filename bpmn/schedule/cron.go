@@ -196,6 +196,7 @@ func (fd field) rangeText() string {
 	return "a value from " + strconv.Itoa(fd.min) + " to " + strconv.Itoa(fd.max)
 }
 
+// parseValue parses a number or a name such as JAN, and reports whether it is valid for the field.
 func (fd field) parseValue(text string) (int, bool) {
 	if v, ok := fd.names[strings.ToUpper(text)]; ok {
 		return v, true
@@ -372,6 +373,7 @@ func nextBit(set uint64, from int) (int, bool) {
 	return bits.TrailingZeros64(set), set != 0
 }
 
+// anyRuleMatches reports whether any rule matches date. number is the same date in days since 1970-01-01.
 func anyRuleMatches(rules []dayRule, date civil, number int64) bool {
 	for _, r := range rules {
 		if r.matches(date, number) {
@@ -402,6 +404,7 @@ func (r dayRule) matches(date civil, number int64) bool {
 }
 
 // closestWorkday returns the Monday to Friday that is closest to day n within date's month.
+// number is date in days since 1970-01-01. The result is a day of the month.
 func closestWorkday(date civil, number int64, n int) int {
 	last := monthDays(date.year, date.month)
 	switch weekday(number + int64(n-date.day)) {

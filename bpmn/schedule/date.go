@@ -30,6 +30,7 @@ func NormalizeDate(text string) (string, error) {
 	return time.UnixMilli(at).In(offset).Format(time.RFC3339Nano), nil
 }
 
+// parseZonedDate parses an ISO 8601 date-time and returns its Unix milliseconds and time zone.
 func parseZonedDate(text string) (int64, zone, error) {
 	const kind = "ISO-8601 date-time with offset"
 	if len(text) > maxInputBytes {
@@ -85,6 +86,7 @@ type scanner struct {
 	ok   bool
 }
 
+// accept consumes c if it is the next byte.
 func (p *scanner) accept(c byte) bool {
 	if p.ok && p.rest != "" && p.rest[0] == c {
 		p.rest = p.rest[1:]
@@ -93,6 +95,7 @@ func (p *scanner) accept(c byte) bool {
 	return false
 }
 
+// expectLiteral consumes s, or marks the scan as failed.
 func (p *scanner) expectLiteral(s string) {
 	if !p.ok || !strings.HasPrefix(p.rest, s) {
 		p.ok = false

@@ -114,6 +114,7 @@ var (
 	timeUnits = []unit{{'H', true, 0, hour}, {'M', true, 0, minute}, {'S', true, 0, second}, {0, true, 0, 0}}
 )
 
+// unitIndex returns the index of the unit with the designator letter in either case, or -1.
 func unitIndex(units []unit, letter byte) int {
 	if letter >= 'a' && letter <= 'z' {
 		letter -= 'a' - 'A'

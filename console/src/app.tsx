@@ -16,6 +16,7 @@ import { findRedirect } from './lib/redirects'
 import Dashboard from './pages/dashboard'
 import { Login } from './pages/login'
 
+// These pages are loaded on first use.
 const Processes = lazy(() => import('./pages/processes'))
 const Process = lazy(() => import('./pages/processes/process'))
 const Instances = lazy(() => import('./pages/instances'))
@@ -48,6 +49,7 @@ export function App() {
   )
 }
 
+// Pages renders the page or redirect for the current URL.
 function Pages() {
   const [pathname] = useLocation()
   const redirect = findRedirect(pathname, useSearch())
@@ -89,6 +91,7 @@ const LoadingPage = () => (
   </>
 )
 
+// MessagePage is a full-page error message. The default action links to the dashboard.
 function MessagePage({ title, children, action }: { title: string; children: ReactNode; action?: ReactNode }) {
   return (
     <>

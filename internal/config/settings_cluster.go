@@ -78,6 +78,7 @@ func setPeers(c *Config, value string) error {
 // DefaultPeerPort is used for peers that are listed without a port.
 const DefaultPeerPort = "26502"
 
+// loadClusterSecret reads ClusterSecret from the file named by value. An empty value clears the secret.
 func loadClusterSecret(c *Config, value string) error {
 	if c.ClusterSecret = nil; strings.TrimSpace(value) == "" {
 		return nil

@@ -8,6 +8,7 @@ export type BatchOperationItem = Schemas['BatchOperationItemResponse']
 export const batchOperationTitle = (b: Pick<BatchOperation, 'batchOperationType'>) =>
   capitalize(formatEnum(b.batchOperationType)).replace(/(instance|incident|definition|variable)$/, '$1s')
 
+// processedCount returns the number of items that completed or failed.
 export const processedCount = (b: BatchOperation) => b.operationsCompletedCount + b.operationsFailedCount
 
 export const isInProgress = (b: BatchOperation) => b.state === 'ACTIVE' || b.state === 'CREATED'

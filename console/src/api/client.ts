@@ -3,11 +3,15 @@ import type { components, operations } from './contract'
 import { routes } from './routes'
 import { consoleHeaders, requireLogin } from './session'
 
+// Schemas holds the types generated from the OpenAPI schemas, by name.
 export type Schemas = components['schemas']
+// Operation is the ID of a REST operation, such as "searchIncidents".
 export type Operation = keyof operations & keyof typeof routes
 
+// Json extracts the JSON content type of an OpenAPI request or response.
 type Json<T> = T extends { content: { 'application/json': infer A } } ? A : never
 type BodyOf<O extends Operation> = operations[O] extends { requestBody?: infer B } ? Json<NonNullable<B>> : never
+// PathOf is the type of an operation's path parameters.
 type PathOf<O extends Operation> = operations[O] extends { parameters: { path: infer P } } ? P : never
 export type ResponseOf<O extends Operation> = operations[O] extends { responses: { 200: infer A } }
   ? Json<A>

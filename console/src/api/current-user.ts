@@ -6,6 +6,7 @@ import { isLoggedIn } from './session'
 
 // With authentication off, the user enters a username, which is kept in local storage.
 const changes = createEmitter()
+// getLocalUsername returns the name stored in this browser, which is used when no user is logged in.
 export const getLocalUsername = () => localStorage.getItem('me') ?? ''
 export function setLocalUsername(name: string) {
   localStorage.setItem('me', name.trim())

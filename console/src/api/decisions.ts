@@ -16,8 +16,10 @@ export interface DecisionLogic {
 // hasProcessInstance reports whether a process evaluated the decision. Standalone evaluations have the key -1.
 export const hasProcessInstance = (d: { processInstanceKey?: string | null }) => Number(d.processInstanceKey) > 0
 
+// descendants returns the XML elements below e with a local name, in any namespace.
 const descendants = (e: Element | Document, name: string) => [...e.getElementsByTagNameNS('*', name)]
 const childElements = (e: Element, name: string) => [...e.children].filter((c) => c.localName === name)
+// textOf returns the trimmed content of the first <text> element below e, or "".
 const textOf = (e?: Element) => descendants(e ?? document.createElement('i'), 'text')[0]?.textContent?.trim() ?? ''
 
 function parseDecision(xml: string, id: string): DecisionLogic | undefined {
@@ -88,6 +90,7 @@ function findInputVariables(doc: Document, decision: Element): string[] {
   return [...new Set(inputPaths.map((e) => e.split('.')[0]))].filter((name) => !outputNames.has(name))
 }
 
+// useDecisionLogic loads the DMN file for a decision definition key and parses the decision with the ID.
 export function useDecisionLogic(definition?: string, id?: string): DecisionLogic | undefined {
   const { data } = useApi(
     'getDecisionDefinitionXML',

@@ -15,6 +15,7 @@ export interface ResourceFile {
   isUnchanged?: boolean // whether the file equals that version
 }
 
+// firstElement returns the first XML element with a local name, in any namespace.
 const firstElement = (doc: Document, name: string) => doc.getElementsByTagNameNS('*', name)[0]
 
 // inspectFile parses a file and compares a process with its latest version in the tenant.
@@ -46,6 +47,7 @@ export async function inspectFile(file: File, tenant = ''): Promise<ResourceFile
   return resource.kind === 'process' ? compareWithDeployed(resource, tenant) : resource
 }
 
+// compareWithDeployed adds the latest deployed version to a process file, and whether the file is unchanged.
 async function compareWithDeployed(resource: ResourceFile, tenant: string): Promise<ResourceFile> {
   const { items } = await callApi('searchProcessDefinitions', {
     body: {

@@ -1,8 +1,10 @@
 import { mapScalars, toJson } from '../lib/json'
 import { callApi, type Schemas } from './client'
 
+// Reference identifies an uploaded document in a variable.
 type Reference = Schemas['DocumentReference']
 
+// isReference reports whether a variable value is a document reference.
 const isReference = (value: unknown) => !!value && typeof value === 'object' && 'camunda.document.type' in value
 
 // findDocuments returns the document references in top-level variables and arrays.
@@ -17,6 +19,7 @@ export const documentUrl = ({ documentId, contentHash, storeId }: Partial<Refere
 // Uploads are cached so that resubmitting a form does not upload its files twice.
 const uploads = new WeakMap<File, Reference>()
 
+// uploadFile stores a file as a document, unless it was already uploaded.
 async function uploadFile(file: File): Promise<Reference> {
   const uploaded = uploads.get(file)
   if (uploaded) return uploaded

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { callApi, type Schemas } from './client'
 
+// Statistics holds the instance counts of each element of a process.
 export type Statistics = Schemas['ProcessElementStatisticsResult'][]
 
 // useStatistics sums the element statistics of the given process definitions.

@@ -4,6 +4,7 @@ import { can } from './server-info'
 
 export type Incident = Schemas['IncidentResult']
 
+// canRetry reports whether the user may update job retries and resolve incidents.
 export const canRetry = () => can('updateJob', 'resolveIncident')
 
 // retryIncident resolves an incident. The job of a job incident gets one more retry first.

@@ -8,6 +8,7 @@ export interface InstanceCounts {
   withIncident: number
 }
 
+// none holds the counts of a process without active instances.
 const none: InstanceCounts = { active: 0, withIncident: 0 }
 
 // useInstanceCounts returns a lookup by process and tenant. The counts are exact; search totals stop at 10,000.

@@ -7,8 +7,10 @@ import type { Schemas } from './client'
 
 export type InstanceFilter = Schemas['ProcessInstanceFilter']
 
+// maxAlternatives limits the $or branches that a filter expands to.
 const maxAlternatives = 64
 
+// states maps the state names of the filter box to API filters.
 const states: Record<string, InstanceFilter> = {
   active: { state: 'ACTIVE' },
   incident: { state: 'ACTIVE', hasIncident: true },
@@ -25,8 +27,10 @@ const stateAliases = new Map([
   ['terminated', 'canceled'],
   ['ended', 'finished'],
 ])
+// canonicalState converts a state name to lower case and resolves aliases.
 const canonicalState = (text: string) => stateAliases.get(text.toLowerCase()) ?? text.toLowerCase()
 
+// expect returns results (the user's input) if isValid, and otherwise throws an error that quotes it.
 function expect(isValid: boolean, expected: string, results: string): string {
   if (!isValid) throw new Error(`Expected ${expected}, found "${results}".`)
   return results
@@ -37,15 +41,20 @@ function parseState(text: string): InstanceFilter {
   return states[canonicalState(text)]
 }
 
+// dateFilter converts a date range to an API condition with an exclusive end.
 function dateFilter(text: string) {
   const { from, to } = parseDateRange(text)
   const iso = (ms?: number) => (ms === undefined ? undefined : new Date(ms).toISOString())
   return { $gte: iso(from), $lt: iso(to) }
 }
 
+// anyOf returns an API condition that matches any of the values.
 const anyOf = <T>(values: T[]) => (values.length === 1 ? values[0] : { $in: values })
+// contains returns an API condition that matches text as a literal substring.
 const contains = (text: string) => ({ $like: `*${text.replace(/[\\*?]/g, '\\$&')}*` })
+// parseKey returns text if it has 1 to 19 digits and nothing else, and throws otherwise.
 const parseKey = (text: string) => expect(/^\d{1,19}$/.test(text), 'a numeric key', text)
+// parseId returns text if it is a single ID (no white space, commas or "="), and throws otherwise.
 const parseId = (text: string) => expect(!/[\s,=]/.test(text), 'one ID', text)
 
 // Several values of these kinds are combined with $in.
@@ -70,6 +79,7 @@ const alternativeKinds: Record<string, (text: string) => InstanceFilter> = {
   retries: (text) => ({ hasRetriesLeft: expect(/^(yes|no)$/.test(text), 'yes or no', text) === 'yes' }),
 }
 
+// comparison splits a variable condition into name, operator and value.
 const comparison = /^(.*?)(\sis\s+not(?:\s|$)|\sis(?:\s|$)|[!<>=]=|[<>=])(.*)$/is
 
 // splitVariable splits "region != north". A name alone has no operator and means that the variable exists.
@@ -90,6 +100,7 @@ function encodings(value: string): string[] {
   }
 }
 
+// variableFilters converts conditions such as "total is 5" to one API filter per variable.
 function variableFilters(conditions: string[]) {
   const byName = new Map<string, { $in?: string[]; $notIn?: string[]; $exists?: true }>()
   for (const text of conditions) {
@@ -105,6 +116,7 @@ function variableFilters(conditions: string[]) {
   return [...byName].map(([name, value]) => ({ name, value }))
 }
 
+// compile converts filter terms to an API filter. It throws if a term is invalid.
 function compile(terms: Term[]): InstanceFilter {
   for (const { kind, value } of terms) expect(!!value.trim(), `a value after "${kind}"`, value)
   const valuesOf = (kind: string) => [...new Set(terms.filter((t) => t.kind === kind).map((t) => t.value))]
@@ -167,6 +179,7 @@ export const intersect = (filter: InstanceFilter, extra: InstanceFilter): Instan
   $or: (filter.$or ?? [{}]).map((alternative) => ({ ...alternative, ...extra })),
 })
 
+// statesOf returns the states that a filter's state field lists, if any.
 const statesOf = ({ state }: InstanceFilter) =>
   typeof state === 'string' ? [state] : (state as { $in?: string[] } | undefined)?.$in
 

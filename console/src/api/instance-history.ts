@@ -18,6 +18,7 @@ export interface HistoryRow {
   calledInstance?: Instance // set for call activities
 }
 
+// maxElementInstances limits the element instances loaded for one process instance.
 const maxElementInstances = 2000
 
 export function useElementInstances(instance?: string, enabled = true): ElementInstance[] | undefined {
@@ -35,7 +36,9 @@ export function useElementInstances(instance?: string, enabled = true): ElementI
   return useMemo(() => data?.items.filter((s) => s.type !== 'PROCESS'), [data])
 }
 
+// startTime returns the start of an element instance in Unix milliseconds.
 const startTime = (s: ElementInstance) => Date.parse(s.startDate)
+// endTime returns the end of an element instance in Unix milliseconds, or Infinity while it is active.
 export const endTime = (s: ElementInstance) => (s.endDate ? Date.parse(s.endDate) : Infinity)
 
 // activeDuration returns the milliseconds during which at least one of the element instances was active.
@@ -94,6 +97,7 @@ export function buildHistoryRows(
   return ordered
 }
 
+// joiningGateways lists the gateway types that wait for several incoming flows.
 const joiningGateways = new Set(['parallelGateway', 'inclusiveGateway'])
 
 // inferTakenFlows estimates the sequence flows taken up to a time. It picks the flow from the latest finished
@@ -130,6 +134,7 @@ export function inferTakenFlows(
   return flows
 }
 
+// useTakenFlows returns the IDs of the sequence flows that a process instance has taken.
 export function useTakenFlows(instance: string): Set<string> | undefined {
   const { data } = useApi(
     'getProcessInstanceSequenceFlows',

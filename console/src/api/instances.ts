@@ -6,6 +6,7 @@ import { callApi, type Schemas } from './client'
 import { useApi } from './query'
 
 export type Instance = Schemas['ProcessInstanceResult']
+// Fields is the filter of a process instance search.
 type Fields = Schemas['ProcessInstanceFilter']
 export type Sort = {
   field: 'startDate' | 'endDate' | 'businessId' | 'state' | 'processInstanceKey' | 'processDefinitionName'
@@ -102,6 +103,7 @@ export function formatCellValue(json: string | undefined, digits = 0): string {
 }
 // InstanceSelection is a filter for selected instances, with the number of matches.
 
+// InstanceSelection describes the process instances that a batch operation applies to.
 export interface InstanceSelection {
   filter: Fields
   count: number

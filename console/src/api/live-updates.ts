@@ -8,6 +8,7 @@ import { notifyOfNewTasks } from './task-notifications'
 // Browsers limit connections per server, so one tab owns the event stream and broadcasts to the other tabs. Each tab
 // refetches its own queries, and then pauses for four times as long as the refetch took (at most 5 s).
 
+// ConnectionState is how updates arrive: pushed by the server, by polling, or not at all.
 type ConnectionState = 'live' | 'polling' | 'lost'
 let connectionState: ConnectionState = 'live'
 const connectionChanges = createEmitter()
@@ -30,6 +31,7 @@ function isAffected(queryKey: unknown, changes: Set<string> | 'all'): boolean {
   return !match || (changes as Set<string>).has(match[1])
 }
 
+// refresh refetches data after the given instances changed (null means all). Hidden tabs defer it.
 async function refresh(instances: string[] | null = null) {
   void notifyOfNewTasks()
   pendingChanges = pendingChanges === 'all' || !instances ? 'all' : new Set([...(pendingChanges ?? []), ...instances])

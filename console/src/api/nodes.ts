@@ -14,6 +14,7 @@ export interface NodeStatus {
   partitions: number[] // partitions that the node leads
 }
 
+// route is the console's endpoint for cluster nodes.
 const route = '/console/nodes'
 
 export const canTransferLeadership = () => serverInfo.hasConsoleRoutes && can('pinClock')

@@ -32,6 +32,7 @@ export interface Model {
   decisions: string[]
 }
 
+// descendants returns the XML elements below doc with a local name, in any namespace.
 const descendants = (doc: Document | Element, name: string) => [...doc.getElementsByTagNameNS('*', name)]
 
 // parseModel parses the process with the given ID, or else the first process in the file.
@@ -100,6 +101,7 @@ export function parseModel(xml: string, id?: string): Model {
   return model
 }
 
+// useModel loads and parses the BPMN model for a process definition key and process ID.
 export function useModel(definition?: string, process?: string): Model | undefined {
   const { data } = useApi(
     'getProcessDefinitionXML',
@@ -113,6 +115,7 @@ export function useModel(definition?: string, process?: string): Model | undefin
 export const elementName = (model: Model | undefined, id: string) => model?.names[id] || id
 // canActivate reports whether a modification can activate the element.
 
+// canActivate reports whether a process instance modification can activate the element.
 export const canActivate = (model: Model, id: string) =>
   !/^(startEvent|boundaryEvent|process|participant)$/.test(model.types[id]) &&
   !model.flows.some((f) => f.to === id && model.types[f.from] === 'eventBasedGateway')

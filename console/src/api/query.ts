@@ -14,6 +14,7 @@ export const queryClient = new QueryClient({
   },
 })
 
+// Options controls when useApi fetches and which data it keeps.
 interface Options {
   enabled?: boolean // false skips the request
   immutable?: boolean // exempts the query from live updates
@@ -42,6 +43,7 @@ export function isClientError(failure: Error | null, cachedData: unknown): failu
   return !!failure && !isUnavailable
 }
 
+// refetchLiveQueries invalidates all queries that receive live updates.
 export const refetchLiveQueries = () => queryClient.invalidateQueries({ queryKey: ['live'] })
 
 // useCommand runs a write operation, refetches live queries and shows the outcome as a toast. The callbacks are kept in

@@ -10,8 +10,10 @@ export interface SavedFilter {
   address: string
 }
 
+// route is the console's endpoint for saved filters.
 const route = '/console/views'
 
+// send writes or deletes the named saved filter. It throws if the request fails.
 async function send(method: string, name: string, body?: object) {
   const response = await fetch(`${route}/${encodeURIComponent(name)}`, {
     method,

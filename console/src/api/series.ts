@@ -3,6 +3,7 @@ import { readJson } from '../lib/json'
 import { serverInfo } from './server-info'
 import { consoleHeaders } from './session'
 
+// Counts holds the numbers of started instances, ended instances and incidents per time slot.
 export interface Counts {
   started: number[]
   ended: number[]

@@ -14,6 +14,7 @@ export interface ServerInfo {
 
 export let serverInfo: ServerInfo = { version: '', data: '', partitions: 1, hasConsoleRoutes: false }
 
+// deniedOperations holds the operations that the user has no permission for.
 let deniedOperations = new Set<Operation>()
 
 export async function loadServerInfo() {

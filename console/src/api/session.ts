@@ -4,10 +4,12 @@ import { parseJson, readJson, toJson } from '../lib/json'
 
 // The session is stored on the server and identified by an HttpOnly cookie.
 let isLoginRequired = false
+// changes notifies subscribers when isLoginRequired changes.
 const changes = createEmitter()
 
 export const useLoginRequired = () => useSyncExternalStore(changes.subscribe, () => isLoginRequired)
 
+// requireLogin replaces the current page with the login page.
 export function requireLogin() {
   isLoginRequired = true
   changes.emit()
@@ -15,6 +17,7 @@ export function requireLogin() {
 
 // All tabs share one session, so a tab reloads when the user changes in another tab.
 const storageKey = 'logged-in'
+// user is the name of the logged-in user, or "".
 let user = localStorage.getItem(storageKey) ?? ''
 window.addEventListener('storage', (e) => e.key === storageKey && (e.newValue ?? '') !== user && location.reload())
 

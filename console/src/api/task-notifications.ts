@@ -9,8 +9,11 @@ import { type Task, taskFilter } from './tasks'
 // Desktop notifications announce new tasks that are unassigned or assigned to the user. Every tab checks for new tasks;
 // the browser removes duplicates by their tag, which is the task key.
 
+// storageKey is the localStorage key that is set while task notifications are on.
 const storageKey = 'tell-tasks'
+// changes notifies subscribers when task notifications are turned on or off.
 const changes = createEmitter()
+// isEnabled reports whether task notifications are on and the browser permits them.
 const isEnabled = () =>
   'Notification' in window && !!localStorage.getItem(storageKey) && Notification.permission === 'granted'
 
@@ -30,9 +33,12 @@ export async function setTaskNotifications(on: boolean): Promise<boolean> {
 }
 
 let seenTaskKeys: Set<string> | undefined // undefined before the first check
+// isChecking is true while a check for new tasks is running.
 let isChecking = false
+// needsRecheck is set when a check is requested during another check.
 let needsRecheck = false
 
+// loadOpenTasks returns open tasks that are unassigned or assigned to the user.
 async function loadOpenTasks(): Promise<Task[]> {
   const user = (isLoggedIn() && (await callApi('getAuthentication').catch(() => null))?.username) || getLocalUsername()
   const tabs = user ? (['mine', 'open'] as const) : (['open'] as const)

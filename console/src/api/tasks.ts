@@ -5,6 +5,7 @@ import type { Instance } from './instances'
 import { useApi } from './query'
 
 export type Task = Schemas['UserTaskResult']
+// TaskTab selects the user's tasks (mine), unassigned tasks (open) or completed tasks (done).
 export type TaskTab = 'mine' | 'open' | 'done'
 
 export function taskFilter(tab: TaskTab, user: CurrentUser): Schemas['UserTaskFilter'] {
@@ -45,6 +46,7 @@ export function useTaskInstances(tasks: Task[]): Record<string, Instance> {
   return useMemo(() => Object.fromEntries((data?.items ?? []).map((i) => [i.processInstanceKey, i])), [data])
 }
 
+// day is one day in milliseconds.
 const day = 86_400_000
 
 // groupByDueDate returns labeled groups of tasks and omits empty groups.

@@ -9,13 +9,19 @@ export interface Tenant {
   name: string
 }
 
+// storageKey is the localStorage key of the selected tenant.
 const storageKey = 'tenant'
+// header is the request header that carries the selected tenant.
 const header = 'X-Tenant'
+// changes notifies subscribers when the selected tenant changes.
 const changes = createEmitter()
 let userTenants: Tenant[] = []
 
+// tenants returns the tenants that the user belongs to.
 export const tenants = () => userTenants
+// selectedTenant returns the ID of the selected tenant, or "" for all tenants.
 const selectedTenant = () => consoleHeaders[header] ?? ''
+// useTenant returns selectedTenant() and renders again when it changes.
 export const useTenant = () => useSyncExternalStore(changes.subscribe, selectedTenant)
 
 // setUserTenants stores the user's tenants and restores the selected tenant if it is among them.

@@ -1,6 +1,7 @@
 import type { Schemas } from './client'
 import { useApi } from './query'
 
+// Definition is one deployed version of a process.
 type Definition = Schemas['ProcessDefinitionResult']
 
 // useMigrationTargets returns the other undeleted versions of a process in the same tenant, newest first.

@@ -14,6 +14,7 @@ import { canRetryAll, confirmRetryAll } from './retry'
 
 type Filter = Schemas['ProcessInstanceFilter']
 
+// useSelectionInState narrows the selected instances to one state and counts them.
 function useSelectionInState(filter: Filter, state: string, noun: string): InstanceSelection | undefined {
   const narrowed = withState(filter, state)
   const page = useApi(

@@ -21,6 +21,7 @@ interface PaletteItem {
   run: (inNewTab: boolean) => void
 }
 
+// debounceMs is the delay between the last keystroke and the search.
 const debounceMs = 120
 
 // CommandPalette searches page actions, instances, tasks and processes.

@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { useCommand } from '../api/query'
 import { Dialog } from './dialog'
 
+// Confirmation describes an action that runs after the user confirms it.
 interface Confirmation {
   action: string // the label of the button and, with a question mark, the title
   effect: string
@@ -9,6 +10,7 @@ interface Confirmation {
   success?: string
 }
 
+// show opens the dialog of the mounted ConfirmationHost.
 let show: (confirmation: Confirmation) => void
 
 // confirmAction runs an action after the user confirms it. Live updates of the page do not change its target.

@@ -8,6 +8,7 @@ import { Dialog } from './dialog'
 import { StartDialog } from './start-dialog'
 import { TenantSelect } from './tenant-select'
 
+// describeResource returns a file's problem, its kind or, for a process, the effect of deploying it.
 const describeResource = (d: ResourceFile) => {
   if (d.problem) return d.problem
   if (d.kind === 'other') return 'generic resource'

@@ -4,6 +4,7 @@ import 'bpmn-js/dist/assets/bpmn-js.css'
 import { useEffect, useRef, useState } from 'react'
 import { toJson } from '../lib/json'
 
+// Badge is a small label drawn on a diagram element.
 export interface Badge {
   elementId: string
   text: string
@@ -20,6 +21,7 @@ interface DiagramProps {
   onSelect?: (id: string) => void
 }
 
+// Shape is a bpmn-js diagram element. Only connections have waypoints.
 interface Shape {
   id: string
   width: number
@@ -28,7 +30,9 @@ interface Shape {
   businessObject: { name?: string; $type: string }
 }
 
+// Service is an untyped bpmn-js service, such as the canvas.
 type Service = Record<string, (...args: never[]) => unknown>
+// Viewer is a read-only bpmn-js diagram with access to its services.
 type Viewer = InstanceType<typeof NavigatedViewer> & { get(name: string): Service }
 
 // rendererOptions applies the console's colors and font to bpmn-js.
@@ -155,6 +159,7 @@ export function fitToViewport(viewer: Pick<Viewer, 'get'>, left = 0) {
   })
 }
 
+// useMarkers applies CSS classes to diagram elements by ID and highlights the selected element.
 function useMarkers(viewer: Viewer | undefined, markers: Record<string, string>, selected?: string) {
   const serialized = toJson([markers, selected])
   useEffect(() => {
@@ -180,6 +185,7 @@ function useMarkers(viewer: Viewer | undefined, markers: Record<string, string>,
   }, [viewer, serialized])
 }
 
+// useBadges draws the badges as overlays on the diagram.
 function useBadges(viewer: Viewer | undefined, badges: Badge[]) {
   const serialized = toJson(badges)
   useEffect(() => {

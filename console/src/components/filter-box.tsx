@@ -12,8 +12,10 @@ interface FilterProps {
   onChange: (terms: Term[]) => void
 }
 
+// hint explains what to type in the filter box.
 const hint = 'Add a condition, such as state incident, started today or VARIABLE is VALUE'
 
+// labelOf returns the displayed name and value of a filter term.
 function labelOf({ kind, value }: Term, names: Record<string, string>): [string, string] {
   const range =
     (kind === 'started' || kind === 'ended') && value.includes(':') && findTimeRange([{ kind, value }], kind)

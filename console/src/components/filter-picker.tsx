@@ -4,6 +4,7 @@ import type { Term } from '../lib/filter-terms'
 import { capitalize } from '../lib/format'
 import { Dialog } from './dialog'
 
+// termsOf converts the fields of the filter form to filter terms.
 function termsOf(data: FormData): Term[] {
   const get = (name: string) => String(data.get(name)).trim()
   const terms = data.getAll('state').map((value) => ({ kind: 'state', value: String(value) }))

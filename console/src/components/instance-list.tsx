@@ -291,6 +291,7 @@ function ColumnsDialog({
   )
 }
 
+// CurrentElements shows the names of an instance's active elements.
 function CurrentElements({ instance, names }: { instance: Instance; names: Record<string, string> }) {
   const { data } = useApi(
     'searchElementInstances',

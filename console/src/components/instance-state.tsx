@@ -2,6 +2,7 @@ import type { Schemas } from '../api/client'
 
 type InstanceStateFields = Pick<Schemas['ProcessInstanceResult'], 'state' | 'hasIncident'>
 
+// instanceStatus returns the CSS class and the label for an instance's state.
 export const instanceStatus = ({ state, hasIncident }: InstanceStateFields): [string, string] =>
   state === 'COMPLETED'
     ? ['done', 'Completed']

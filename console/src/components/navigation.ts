@@ -1,6 +1,7 @@
 import type { Operation } from '../api/client'
 import { can } from '../api/server-info'
 
+// navItems lists the main navigation links, their shortcut keys and the operations that make them visible.
 const navItems: { name: string; to: string; key: string; requiresAny: Operation[]; extraPaths?: string[] }[] = [
   { name: 'Dashboard', to: '/', key: 'h', requiresAny: [] },
   {

@@ -8,6 +8,7 @@ export interface Action {
   run: () => void
 }
 
+// pages holds the command palette actions that mounted components have registered.
 const pages = new Map<object, { pageTitle: string; actions: Action[] }>()
 
 // usePageActions registers actions with the command palette while the calling component is mounted.
@@ -19,10 +20,12 @@ export function usePageActions(pageTitle: string, actions: Action[]) {
   })
 }
 
+// currentPageActions returns all registered command palette actions with the last registered page title.
 export const currentPageActions = () =>
   [...pages.values()].reduce((all, p) => ({ pageTitle: p.pageTitle, actions: [...all.actions, ...p.actions] }), {
     pageTitle: '',
     actions: [] as Action[],
   })
 
+// openPalette opens the command palette, which subscribes with onPaletteOpen.
 export const { subscribe: onPaletteOpen, emit: openPalette } = createEmitter()

@@ -15,6 +15,7 @@ interface PublishDialogProps {
   onClose: () => void
 }
 
+// hour is one hour in milliseconds.
 const hour = 3_600_000
 
 // PublishDialog publishes a message or broadcasts a signal.

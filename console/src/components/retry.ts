@@ -5,6 +5,7 @@ import { plural } from '../lib/format'
 import { notify } from '../lib/toasts'
 import { confirmAction } from './confirm'
 
+// canRetryAll reports whether the user may resolve incidents with a batch operation.
 export const canRetryAll = () => can('resolveIncidentsBatchOperation')
 
 // confirmRetryAll counts the matching instances that have incidents and, after confirmation, starts a batch operation.

@@ -5,6 +5,7 @@ import { Dialog } from './dialog'
 import { visibleNavItems } from './navigation'
 import { openPalette } from './page-actions'
 
+// shortcutList returns the keys and description of each keyboard shortcut.
 const shortcutList = (): [string, string][] => [
   ['Ctrl K', 'open the command palette'],
   ['/', 'filter'],
@@ -29,12 +30,15 @@ const shortcutList = (): [string, string][] => [
   ['?', 'this list'],
 ]
 
+// open opens the help dialog. It does nothing until the dialog's host is mounted.
 let open = () => {}
+// showHelp opens the list of keyboard shortcuts.
 export const showHelp = () => open()
 
 export const docsUrl = '/docs/'
 
 const areShortcutsOff = () => localStorage.getItem('keys') === 'off'
+// isTyping reports whether target is an input control or a dialog is open.
 export const isTyping = (target: EventTarget | null) =>
   (target as HTMLElement)?.matches?.('input, textarea, select, [contenteditable]') ||
   !!document.querySelector('dialog[open]')

@@ -9,6 +9,7 @@ import { useNow } from '../lib/use-now'
 // The timeline is the footer of every page. Started instances are bars above its axis, finished instances are bars
 // below it, and incidents are dots.
 
+// width is the chart width in SVG units.
 const width = 960
 
 // barsPath returns an SVG path with one bar per nonzero slot. A count of max has the signed length reach.
@@ -24,6 +25,7 @@ function barsPath(numbers: number[], line: number, reach: number, max: number, s
     .join('')
 }
 
+// ActivityChart draws instance activity per time slot, scaled to max.
 export function ActivityChart({
   counts,
   max,
@@ -69,6 +71,7 @@ export function ActivityChart({
   )
 }
 
+// maxCount returns the most instances started or ended in any time slot, and at least 1.
 export const maxCount = (counts: Counts[]) => Math.max(1, ...counts.flatMap((c) => [...c.started, ...c.ended]))
 
 // HourAxis labels the last hour in ten-minute intervals.
@@ -114,6 +117,7 @@ interface ActivityStripProps {
   end?: ReactNode
 }
 
+// ActivityStrip shows recent instance activity and lets the user select a time range.
 export function ActivityStrip({ process, tenant, name, note, right, end, range, onRangeChange }: ActivityStripProps) {
   const [, navigate] = useLocation()
   const series = useSeries()
@@ -193,6 +197,7 @@ function useDrag(done: (from: number, to: number) => void) {
   }
 }
 
+// useEscape calls onEscape when Escape is pressed and no dialog is open.
 export function useEscape(enabled: boolean, onEscape: () => void) {
   useEffect(() => {
     if (!enabled) return
@@ -238,6 +243,7 @@ export const ExpandButton = ({
   </button>
 )
 
+// Timeline is the page footer that contains a time chart.
 export const Timeline = ({ children }: { children: ReactNode }) => (
   <footer className="timeline" aria-label="Timeline">
     {children}

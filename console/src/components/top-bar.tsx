@@ -31,6 +31,7 @@ const SearchIcon = () => (
   </svg>
 )
 
+// NavCount shows the number of active incidents or open tasks in a navigation link.
 function NavCount({ area }: { area: string }) {
   const incidents = useApi(
     'searchIncidents',

@@ -18,6 +18,7 @@ function applyTheme(theme: (typeof themes)[number]) {
   document.documentElement.dataset.theme = dark ? 'dark' : 'light'
 }
 
+// UsernameForm sets the name that is used for tasks when no user is logged in.
 export function UsernameForm({ onDone }: { onDone?: () => void }) {
   const user = useCurrentUser()
   const [name, setName] = useState(user.name)

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 
+// rowHeight is the fixed height of a table row in pixels.
 const rowHeight = 34
 
 interface VirtualTableProps<T> {

@@ -9,7 +9,9 @@ import { tenantField } from '../api/tenant'
 // The order example runs in one browser tab. It starts orders, completes jobs and tasks, and publishes messages through
 // the public API. The cluster holds its state, so it resumes after a reload.
 
+// runDurationMs is how long the example runs before it stops automatically.
 const runDurationMs = 30 * 60_000
+// startedAt returns when the example was started in Unix milliseconds, or 0.
 const startedAt = () => Number(localStorage.getItem('example-since') ?? 0)
 
 export const isExampleRunning = () => Date.now() - startedAt() < runDurationMs
@@ -43,6 +45,7 @@ const customers = [
 const products = ['lamp', 'bookshelf', 'teapot', 'blanket', 'clock', 'stool', 'mirror']
 const pickRandom = <T>(list: T[]) => list[Math.floor(Math.random() * list.length)]
 
+// startOrder starts an instance of the example process with random order data.
 async function startOrder(number: number): Promise<string> {
   const items = Array.from({ length: 1 + Math.floor(Math.random() * 3) }, () => ({
     name: pickRandom(products),
@@ -96,6 +99,7 @@ interface Job {
   variables: Variables
 }
 
+// digitsOf returns the number formed by the digits in text, such as 123 for "A-123".
 const digitsOf = (text: unknown) => Number(String(text).replace(/\D/g, ''))
 
 // workers maps job types to handlers. A handler fails its job by throwing a string.
@@ -113,6 +117,7 @@ const workers: Record<string, (variables: Variables) => Variables> = {
   'tell-customer': () => ({}),
 }
 
+// handleJobs activates up to five jobs of a type and runs work for each.
 async function handleJobs(type: string, work: (v: Variables) => Variables) {
   const { tenantId } = tenantField()
   const { jobs } = await callApi('activateJobs', {
@@ -140,8 +145,10 @@ async function handleJobs(type: string, work: (v: Variables) => Variables) {
   }
 }
 
+// ago returns the ISO timestamp of ms milliseconds ago.
 const ago = (ms: number) => new Date(Date.now() - ms).toISOString()
 
+// publishDeliveries publishes goods-arrived and parcel-delivered messages for orders that have waited long enough.
 async function publishDeliveries() {
   for (const [name, after] of [
     ['goods-arrived', 9000],

@@ -6,8 +6,10 @@ export interface Term {
   value: string
 }
 
+// TimeRange is an interval in Unix milliseconds.
 export type TimeRange = { from: number; to: number }
 
+// kinds lists the kinds of filter terms, which are also URL parameter names.
 const kinds = [
   'version',
   'at',
@@ -25,8 +27,10 @@ const kinds = [
   'batch',
   'tenant',
 ] as const
+// termKinds is kinds, typed so that any string can be looked up.
 export const termKinds = kinds as readonly string[]
 
+// parseTerms reads the filter terms from a URL query string.
 export const parseTerms = (search: string): Term[] =>
   [...new URLSearchParams(search)]
     .filter(([kind]) => termKinds.includes(kind))
@@ -50,6 +54,7 @@ export function urlWithTerms(
 
 export const withoutKinds = (terms: Term[], ...excluded: string[]) => terms.filter((t) => !excluded.includes(t.kind))
 
+// iso formats Unix milliseconds as an ISO timestamp in whole seconds.
 const iso = (ms: number) => new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')
 export const timeRangeTerm = (kind: string, { from, to }: TimeRange): Term => ({
   kind,

@@ -1,6 +1,8 @@
 // This file formats numbers, times and API constants for display.
 
+// formatCount adds thousands separators.
 export const formatCount = (n: number) => n.toLocaleString('en')
+// plural formats a count with its noun, such as "2 tasks".
 export const plural = (n: number, one: string, many = one + 's') => `${formatCount(n)} ${n === 1 ? one : many}`
 
 // formatBytes uses decimal units (1 kB = 1,000 bytes).
@@ -27,21 +29,28 @@ export function formatDuration(ms: number): string {
 export const formatRoughDuration = (ms: number) =>
   formatDuration(ms < 60_000 ? ms : ms - (ms % 60_000)).replace(/ m$/, ' min')
 
+// timeFormat shows hours and minutes, such as "14:05".
 const timeFormat = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
+// secondsFormat shows a time with seconds, such as "14:05:09".
 const secondsFormat = new Intl.DateTimeFormat(undefined, {
   hour: '2-digit',
   minute: '2-digit',
   second: '2-digit',
   hourCycle: 'h23',
 })
+// dayFormat shows the day and month, such as "Mar 5".
 const dayFormat = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short' })
+// yearFormat shows a date with its year, such as "Mar 5, 2026".
 const yearFormat = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short', year: 'numeric' })
+// fullFormat shows the weekday, date and time with seconds in the browser's locale.
 const fullFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeStyle: 'medium' })
 
 type DateInput = string | number | Date
 const sameDay = (a: Date, b: Date) => a.toDateString() === b.toDateString()
 
+// formatTime shows the local hours and minutes, such as "14:05".
 export const formatTime = (date: DateInput) => timeFormat.format(new Date(date))
+// formatFullDate shows the weekday, date and time with seconds.
 export const formatFullDate = (date: DateInput) => fullFormat.format(new Date(date))
 
 // formatDateTime shows the time with seconds for today, and the date and time for other days.
@@ -69,6 +78,7 @@ export const formatEnum = (constant: string) => constant.toLowerCase().replaceAl
 export const capitalize = (text: string) =>
   /^[\w-]*[.=(_A-Z][\w.]*/.test(text.split(' ')[0]) ? text : text.charAt(0).toUpperCase() + text.slice(1)
 
+// incidentTitles maps incident error types to headings.
 const incidentTitles: Record<string, string> = {
   JOB_NO_RETRIES: 'A job failed and has no retries left',
   IO_MAPPING_ERROR: 'A variable mapping failed',

@@ -3,12 +3,14 @@ import { isLosslessNumber, isSafeNumber, LosslessNumber, parse, stringify } from
 
 export type JsonObject = Record<string, unknown>
 
+// parseNumber returns a number, or a LosslessNumber if a number would lose precision.
 export const parseNumber = (text: string) => (isSafeNumber(text) ? Number(text) : new LosslessNumber(text))
 
 // parseJson returns a LosslessNumber for each number that a JavaScript number cannot represent.
 // biome-ignore lint/suspicious/noExplicitAny: same default as JSON.parse
 export const parseJson = <T = any>(text: string) => parse(text, null, parseNumber) as T
 
+// toJson serializes a value without rounding numbers. It returns "null" for undefined.
 export const toJson = (value: unknown, indent?: number) => stringify(value, null, indent) ?? 'null'
 
 // biome-ignore lint/suspicious/noExplicitAny: same default as Response.json

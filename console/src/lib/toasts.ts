@@ -11,6 +11,7 @@ interface Toast {
 
 let toasts: Toast[] = []
 let nextId = 0
+// changes notifies subscribers when a toast is added or removed.
 const changes = createEmitter()
 const setToasts = (updated: Toast[]) => {
   toasts = updated
@@ -19,6 +20,7 @@ const setToasts = (updated: Toast[]) => {
 
 export const dismissToast = (id: number) => setToasts(toasts.filter((n) => n.id !== id))
 
+// notify shows a toast with an optional link. Only toasts with the default tone close automatically.
 export function notify(text: string, tone: Toast['tone'] = 'run', href?: string) {
   const id = nextId++
   setToasts([...toasts.slice(-2), { id, text, tone, href }])

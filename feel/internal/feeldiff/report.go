@@ -91,6 +91,7 @@ func (a outcome) String() string {
 	return fmt.Sprintf("%s %s %v", a.Result, a.Type, a.Warnings)
 }
 
+// equalPercent returns the percentage of expressions with equal values, regardless of types and warnings.
 func (r *report) equalPercent() float64 { return 100 * float64(r.values) / float64(max(r.total, 1)) }
 
 func (r *report) print() {

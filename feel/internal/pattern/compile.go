@@ -175,6 +175,7 @@ func (c *compiler) emitAlternation(parts []*tree) {
 	}
 }
 
+// setTargets sets the preferred (x) and alternative (y) jump targets of the instruction at index at.
 func (c *compiler) setTargets(at, x, y int) { c.code[at].x, c.code[at].y = x, y }
 
 // emitSubprogram compiles a lookaround or atomic group into one instruction with nested code.
@@ -223,6 +224,7 @@ func (c *compiler) swapTargetsIf(split int, second bool) {
 	}
 }
 
+// emitLoop emits the unbounded part of a repetition.
 func (c *compiler) emitLoop(t *tree) {
 	minWidth, _ := t.parts[0].width()
 	split := c.add(instruction{op: opSplit})

@@ -76,6 +76,7 @@ func (m *machine) runeAt(pos int) (rune, int) {
 	return utf8.DecodeRuneInString(m.input[pos:])
 }
 
+// nextPos returns the byte offset after the character at pos, or pos+1 at the end of the input.
 func (m *machine) nextPos(pos int) int {
 	if pos >= len(m.input) {
 		return pos + 1

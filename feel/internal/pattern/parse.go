@@ -42,6 +42,7 @@ func (p *parser) fail(format string, args ...any) {
 	panic(syntaxError(fmt.Sprintf("position %d: ", p.pos+1) + fmt.Sprintf(format, args...)))
 }
 
+// parse returns the syntax tree of src, and the parser, which holds the count and names of the capturing groups.
 func parse(src string, flags Flags) (t *tree, p *parser, err error) {
 	p = &parser{src: src, flags: flags, names: map[string]int{}}
 	defer func() {
@@ -80,6 +81,7 @@ func (p *parser) next() rune {
 	return r
 }
 
+// accept consumes s if the remaining input starts with it.
 func (p *parser) accept(s string) bool {
 	if strings.HasPrefix(p.src[p.pos:], s) {
 		p.pos += len(s)
@@ -107,6 +109,7 @@ func (p *parser) skip() {
 	}
 }
 
+// alternation parses branches separated by |.
 func (p *parser) alternation() *tree {
 	if p.depth++; p.depth > maxDepth {
 		p.fail("groups nest deeper than %d", maxDepth)
@@ -124,6 +127,7 @@ func (p *parser) alternation() *tree {
 	return &tree{kind: kindAlternation, parts: parts}
 }
 
+// concat parses a sequence of quantified atoms up to |, ) or the end.
 func (p *parser) concat() *tree {
 	t := &tree{kind: kindConcat}
 	for {
@@ -220,6 +224,7 @@ func (p *parser) parseRepeatCount() int {
 	return n
 }
 
+// atom parses one character, class, group, escape or anchor, without its quantifier.
 func (p *parser) atom() *tree {
 	switch c := p.next(); c {
 	case '(':
@@ -252,6 +257,7 @@ func (p *parser) atom() *tree {
 	return nil
 }
 
+// dotSet returns the characters that a dot matches under the current flags.
 func (p *parser) dotSet() *set {
 	switch {
 	case p.hasFlag(DotAll):
@@ -283,6 +289,7 @@ func (p *parser) property(negative bool) *set {
 	// propertySet returns the characters that \p{name} matches, or nil if the name is unknown.
 }
 
+// propertySet returns the set for \p{name}, or nil if the name is unknown.
 func propertySet(name string) *set {
 	if key, value, ok := strings.Cut(name, "="); ok {
 		switch strings.ToLower(key) {
@@ -311,6 +318,7 @@ func propertySet(name string) *set {
 	return nil
 }
 
+// categorySet returns the set for a Unicode general category, or nil.
 func categorySet(name string) *set {
 	if t, ok := unicode.Categories[name]; ok {
 		return rangeTableSet(t)
@@ -318,6 +326,7 @@ func categorySet(name string) *set {
 	return nil
 }
 
+// scriptSet returns the set for a Unicode script, or nil.
 func scriptSet(name string) *set {
 	for script, t := range unicode.Scripts {
 		if strings.EqualFold(script, name) {

@@ -51,6 +51,7 @@ func (p *parser) backref() *tree {
 	return &tree{kind: kindBackref, group: n, fold: p.hasFlag(FoldCase)}
 }
 
+// namedBackref parses \k<name>, starting at the k.
 func (p *parser) namedBackref() *tree {
 	p.next()
 	if !p.accept("<") {
@@ -178,6 +179,7 @@ func (p *parser) groupBody(t *tree) *tree {
 	return t
 }
 
+// requireBoundedWidth returns the lookbehind t, or fails if its match length is unbounded or too large.
 func (p *parser) requireBoundedWidth(t *tree) *tree {
 	if _, maxWidth := t.parts[0].width(); maxWidth < 0 || maxWidth >= widthLimit {
 		p.fail("a lookbehind must have a bounded length")

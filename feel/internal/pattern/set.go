@@ -27,6 +27,7 @@ func (s *set) contains(r rune) bool {
 	return s.has(r)
 }
 
+// singleChar returns the set that contains c and, with fold, its other ASCII case.
 func singleChar(c rune, fold bool) *set {
 	if fold && isLetter(c) {
 		return newSet(func(r rune) bool { return r == c || r == c^0x20 })
@@ -34,6 +35,7 @@ func singleChar(c rune, fold bool) *set {
 	return newSet(func(r rune) bool { return r == c })
 }
 
+// charRange returns the set for an inclusive range. With fold, ASCII letters match in both cases.
 func charRange(from, to rune, fold bool) *set {
 	return newSet(func(r rune) bool {
 		return r >= from && r <= to || fold && isLetter(r) && r^0x20 >= from && r^0x20 <= to
@@ -51,9 +53,12 @@ func rangeTableSet(t *unicode.RangeTable) *set {
 	return newSet(func(r rune) bool { return unicode.Is(t, r) })
 }
 
+// isLetter reports whether r is an ASCII letter.
 func isLetter(r rune) bool { return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' }
 func isDigit(r rune) bool  { return r >= '0' && r <= '9' }
-func isWord(r rune) bool   { return isLetter(r) || isDigit(r) || r == '_' }
+
+// isWord reports whether r matches \w: an ASCII letter, digit or underscore.
+func isWord(r rune) bool { return isLetter(r) || isDigit(r) || r == '_' }
 func isLineBreak(r rune) bool {
 	return r == '\n' || r == '\r' || r == 0x85 || r == 0x2028 || r == 0x2029
 }
@@ -97,9 +102,9 @@ func shorthand(c rune) (*set, bool) {
 
 func isPunct(r rune) bool {
 	return r >= '!' && r <= '/' || r >= ':' && r <= '@' || r >= '[' && r <= '`' || r >= '{' && r <= '~'
-	// namedClasses maps class names, as in \p{Lower}, to their predicates.
 }
 
+// namedClasses maps class names, as in \p{Lower}, to their predicates.
 var namedClasses = map[string]func(r rune) bool{
 	"Lower":      func(r rune) bool { return r >= 'a' && r <= 'z' },
 	"Upper":      func(r rune) bool { return r >= 'A' && r <= 'Z' },

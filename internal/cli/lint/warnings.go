@@ -7,6 +7,7 @@ import (
 	"github.com/tutti-io/tutti/dmn"
 )
 
+// ignoredExtensionRule reports the BPMN parser's warnings about extensions that have no effect.
 var ignoredExtensionRule = Rule{
 	Name: "ignored-extension", Title: "Every extension has an effect",
 	Why: `The engine ignores zeebe: elements and attributes that are unknown or misplaced, and the extensions of other

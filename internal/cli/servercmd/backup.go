@@ -72,6 +72,7 @@ func downloadBackup(ctx context.Context, url, file string) (size int64, err erro
 	return size, os.Rename(part, file)
 }
 
+// fetchBackup asks the management server at url to create a backup and streams it to out.
 func fetchBackup(ctx context.Context, url string, out io.Writer) (size int64, err error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(url, "/")+"/actuator/backup", nil)
 	if err != nil {

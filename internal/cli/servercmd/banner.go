@@ -75,6 +75,7 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	_, _ = io.WriteString(out, banner.String())
 }
 
+// describeAuth returns the authentication line of the startup banner. exposed means reachable from other machines.
 func (s *server) describeAuth(exposed bool) string {
 	switch {
 	case s.authEnabled && s.cfg.DisableAuthorizations:

@@ -48,6 +48,7 @@ default address, it starts a temporary one. See "tutti help environment" for cre
 	return c
 }
 
+// run runs the demo on a server, or in memory if no address is given and the default server is unreachable.
 func (f *demoFlags) run(ctx context.Context, out io.Writer) error {
 	cluster, err := clientcmd.Connect(f.address)
 	if err != nil {
@@ -73,6 +74,7 @@ func isReachable(ctx context.Context, cluster *client.Client) bool {
 	return err == nil || errors.Is(err, client.ErrUnauthorized)
 }
 
+// runOn deploys and runs the example process on cluster and returns the instance's key.
 func (f *demoFlags) runOn(
 	ctx context.Context, out io.Writer, cluster *client.Client,
 ) (client.ProcessInstanceKey, error) {

@@ -96,6 +96,7 @@ func configuredDataDir(c *cobra.Command) (string, error) {
 	return cfg.Data, nil
 }
 
+// openBackup opens the named backup file, or standard input for "-".
 func openBackup(c *cobra.Command, name string) (io.ReadCloser, error) {
 	if name == "-" {
 		return io.NopCloser(bufio.NewReader(c.InOrStdin())), nil
@@ -123,6 +124,7 @@ func checkBackup(c *cobra.Command, name string) error {
 	return err
 }
 
+// describeBackup formats when and by which version a backup was taken.
 func describeBackup(b tutti.BackupSummary) string {
 	if b.TakenAt.IsZero() {
 		return "taken at an unknown time"
@@ -130,6 +132,7 @@ func describeBackup(b tutti.BackupSummary) string {
 	return fmt.Sprintf("taken at %s by version %s", b.TakenAt.Format(time.RFC3339), b.Version)
 }
 
+// describeContents formats the numbers of partitions, instances and documents in a data directory.
 func describeContents(f tutti.DataDirSummary) string {
 	return strings.Join([]string{countOf(int64(f.Partitions), "partition"), countOf(f.Running, "active process instance"),
 		countOf(f.Ended, "finished instance"), countOf(int64(f.Documents), "document")}, ", ")

@@ -231,6 +231,7 @@ func startServer(
 	return s, nil
 }
 
+// clusterOptions converts the server configuration to the options of the embedded cluster.
 func clusterOptions(cfg config.Config, build management.Build, address string) tutti.Options {
 	data := cfg.Data
 	if data == config.InMemory {

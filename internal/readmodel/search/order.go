@@ -11,6 +11,7 @@ type order struct {
 	desc   []bool
 }
 
+// keyField is a row's primary key, which breaks ties in sort orders.
 var keyField = requiredField("key", kindKey, "t.key")
 
 // order validates the sort fields and appends the key. It drops duplicates and any fields after the key.

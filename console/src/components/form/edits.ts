@@ -2,6 +2,7 @@ import { isJsonObject, type JsonObject, mapScalars, parseJson, toJson } from '..
 
 // Path locates a value in the variables. A number is the index of a row in a dynamic list.
 export type Path = (string | number)[]
+// Entry is a value and its path in the form data.
 type Entry = { path: Path; value: unknown }
 
 export interface SubmittedField extends Entry {
@@ -10,14 +11,19 @@ export interface SubmittedField extends Entry {
 
 export const cloneJson = <T>(value: T) => mapScalars(value, (scalar) => scalar) as T
 export const isSameJson = (a: unknown, b: unknown) => toJson(a) === toJson(b)
+// getAt returns the nested value at path, or undefined.
 export const getAt = (data: unknown, path: Path) => path.reduce((value, key) => (value as JsonObject)?.[key], data)
 
 const startsWith = (path: Path, prefix: Path) => prefix.every((key, i) => key === path[i])
+// canContain reports whether value is the right container for key: an array for an index, otherwise an object.
 const canContain = (value: unknown, key: Path[number]) =>
   typeof key === 'number' ? Array.isArray(value) : isJsonObject(value)
+// listPaths returns the paths of the arrays that path passes through.
 const listPaths = (path: Path) => path.flatMap((key, i) => (typeof key === 'number' ? [path.slice(0, i)] : []))
+// isEmpty reports whether value is null, undefined, an empty string or an empty array.
 const isEmpty = (value: unknown) => ['null', '""', '[]'].includes(toJson(value))
 
+// setAt stores a copy of value at a path, creating objects and arrays as needed.
 function setAt(data: JsonObject, [key, ...rest]: Path, value: unknown) {
   if (key === '__proto__') return
   if (!rest.length) {

@@ -5,6 +5,7 @@ import { Numberfield } from '@bpmn-io/form-js-viewer'
 import { isInteger, isLosslessNumber, isNumber, isSafeNumber } from 'lossless-json'
 import { mapScalars, parseNumber, toJson } from '../../lib/json'
 
+// Field is the part of a form-js field definition that number handling needs.
 export interface Field {
   id: string
   type: string
@@ -27,6 +28,7 @@ Numberfield.config.sanitizeValue = (input) => {
   return isNumber(text) && !isSafeNumber(text) ? text : sanitize(input)
 }
 
+// toFormValue converts lossless numbers for form-js: integers and overflows to strings, the rest to numbers.
 export const toFormValue = (value: unknown) =>
   mapScalars(value, (scalar) => {
     if (!isLosslessNumber(scalar)) return scalar

@@ -4,10 +4,14 @@ import { type JsonObject, parseJson } from '../../lib/json'
 import { cloneJson, FormEdits, getAt, isSameJson, type Path } from './edits'
 import { type Field, numberRestorer, toFormValue } from './numbers'
 
+// FieldInstance is a rendered form-js field. A field in a dynamic list has one instance per row.
 type FieldInstance = { id: string; valuePath: Path }
+// FieldInstanceRegistry is the form-js service that lists the rendered fields.
 type FieldInstanceRegistry = { getAll(): FieldInstance[]; getAllKeyed(): FieldInstance[] }
+// RowEvent is the form-js event for adding or removing a row of a dynamic list.
 type RowEvent = { dataPath: Path; index: number; item: unknown }
 
+// afterPaint resolves after the browser has painted the next frame.
 const afterPaint = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 1)))
 
 // FormSession is an open form-js form. It tracks which fields the user edited and stores only those as the draft.

@@ -7,7 +7,9 @@ import { PermissionCheck } from './permission-check'
 
 type Authorization = Schemas['AuthorizationResult']
 type Permission = Schemas['PermissionTypeEnum']
+// Resource is a resource type that authorizations apply to.
 type Resource = Schemas['ResourceTypeEnum']
+// MatrixCell identifies an owner and a resource type in the authorization matrix.
 interface MatrixCell {
   type: Schemas['OwnerTypeEnum']
   id: string
@@ -146,6 +148,7 @@ export function Authorizations() {
   )
 }
 
+// coverageOf returns the extent of the granted permissions, and whether they apply only to specific resources.
 function coverageOf(granted: Authorization[], availablePermissions: Permission[]) {
   const permissions = new Set(granted.flatMap((a) => a.permissionTypes))
   const isRestricted = granted.length > 0 && granted.every((a) => a.resourceId !== '*')

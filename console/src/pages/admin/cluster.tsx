@@ -4,6 +4,7 @@ import { useApi, useCommand } from '../../api/query'
 import { can, serverInfo } from '../../api/server-info'
 import { formatBytes, formatCount, plural } from '../../lib/format'
 
+// Broker is a cluster node in the topology response.
 type Broker = ResponseOf<'getTopology'>['brokers'][number]
 
 // Cluster shows the topology, health and usage of the cluster, and can transfer partition leadership.
@@ -63,6 +64,7 @@ export function Cluster() {
   )
 }
 
+// day is one day in milliseconds.
 const day = 86_400_000
 
 // Usage shows metrics for 30 days. The range ends at midnight UTC, which keeps the query key stable.
@@ -96,6 +98,7 @@ function Usage() {
   )
 }
 
+// Node shows a cluster node with its partitions and offers leadership transfers.
 function Node({ broker: b, status: s }: { broker: Broker; status?: NodeStatus }) {
   const transfer = useCommand(
     transferLeadership,

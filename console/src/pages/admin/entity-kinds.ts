@@ -13,11 +13,13 @@ export interface EntityKind {
   members?: { name: string; id: string; search: Operation; add: Operation; remove: Operation }[]
 }
 
+// commonFields lists the form fields that groups, roles and tenants share.
 const commonFields = [
   { name: 'name', label: 'Name' },
   { name: 'description', label: 'Description', optional: true },
 ]
 
+// kindWithMembers builds the EntityKind for groups, roles or tenants. kinds lists the member types.
 const kindWithMembers = (singular: 'Group' | 'Role' | 'Tenant', kinds: string[]): EntityKind => {
   const id = singular.toLowerCase() + 'Id'
   const member: Record<string, [string, string]> = {
@@ -49,6 +51,7 @@ const kindWithMembers = (singular: 'Group' | 'Role' | 'Tenant', kinds: string[])
   }
 }
 
+// entityKinds describes the identity entities, such as users, that the admin pages manage.
 export const entityKinds: EntityKind[] = [
   {
     path: 'users',

@@ -8,6 +8,7 @@ import { Dialog } from '../../components/dialog'
 import { capitalize } from '../../lib/format'
 import type { EntityKind } from './entity-kinds'
 
+// Row is an identity entity, such as a user, in a search result.
 type Row = Record<string, string | null>
 // All entity kinds have operations of the same shape, so this page calls them without their specific types.
 const call = (operation: string, question: object) =>
@@ -142,6 +143,7 @@ function EntityDetails({ kind, row, onClose }: { kind: EntityKind; row: Row; onC
   )
 }
 
+// Members lists and edits one type of member of a group, role or tenant.
 function Members({
   kind,
   id,

@@ -14,6 +14,7 @@ import { Listeners } from './listeners'
 import { ClusterVariables } from './variables'
 import './admin.css'
 
+// sections lists the admin pages other than entity lists, with the operation that each requires.
 const sections: { path: string; name: string; operation: Operation; page: () => ReactNode; showsCount?: boolean }[] = [
   {
     path: 'authorizations',
@@ -82,6 +83,7 @@ export default function Admin({ params }: { params: { area?: string; id?: string
   )
 }
 
+// NavEntry links to an admin page and shows the item count of the search operation, if given.
 function NavEntry({
   path,
   name,

@@ -8,9 +8,12 @@ import { Dialog } from '../../components/dialog'
 import { formatEnum } from '../../lib/format'
 
 type Listener = Schemas['GlobalTaskListenerResult']
+// Event is a user task lifecycle event that triggers a global listener.
 type Event = Schemas['GlobalTaskListenerEventTypeEnum']
+// events lists the event types that the listener form offers.
 const events: Event[] = ['all', 'creating', 'assigning', 'updating', 'completing', 'canceling'] as Event[]
 
+// Draft holds the values of the listener form. exists is false for a new listener.
 interface Draft {
   id: string
   type: string
@@ -30,6 +33,7 @@ const emptyDraft: Draft = {
   afterNonGlobal: false,
   exists: false,
 }
+// draftOf returns the form values for editing a listener.
 const draftOf = (l: Listener): Draft => ({
   id: l.id,
   type: l.type ?? '',

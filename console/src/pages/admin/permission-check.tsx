@@ -4,6 +4,7 @@ import { useApi, useCommand } from '../../api/query'
 import { formatEnum } from '../../lib/format'
 
 type Authorization = Schemas['AuthorizationResult']
+// Resource is a resource type that authorizations apply to.
 type Resource = Schemas['ResourceTypeEnum']
 type Permission = Schemas['PermissionTypeEnum']
 

@@ -7,6 +7,7 @@ import { useApi } from '../../api/query'
 import { tenantQuery } from '../../api/tenant'
 import { formatCount } from '../../lib/format'
 
+// maxVersions limits the process versions whose active elements are shown.
 const maxVersions = 3
 
 // useVersions returns one active instance of the batch operation per process definition, up to maxVersions + 1.
@@ -71,6 +72,7 @@ interface VersionProps {
   tenant: string
 }
 
+// Version shows the active elements of a batch operation's instances in one process version.
 function Version({ batch, definition, process, name, version, tenant }: VersionProps) {
   const model = useModel(definition, process)
   const { data } = useApi('getProcessDefinitionStatistics', {

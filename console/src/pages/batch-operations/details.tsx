@@ -160,6 +160,7 @@ export default function BatchOperationPage({ params }: { params: { key: string }
   )
 }
 
+// StartAndEnd shows when and by whom a batch operation was started, and when it ended.
 const StartAndEnd = ({ batch: b }: { batch: BatchOperation }) =>
   b.startDate && (
     <span title={formatFullDate(b.startDate)}>
@@ -187,6 +188,7 @@ function useProgress(batch: BatchOperation | undefined) {
   }
 }
 
+// ProgressCells draws a batch operation's items as cells colored by state.
 function ProgressCells({ batch }: { batch: BatchOperation }) {
   const { operationsTotalCount: total, operationsCompletedCount: completed, operationsFailedCount: failed } = batch
   const hasCellPerItem = total <= maxCells
@@ -217,7 +219,9 @@ function ProgressCells({ batch }: { batch: BatchOperation }) {
   )
 }
 
+// itemStates maps tab labels to the item state that each tab shows.
 const itemStates = { Failed: 'FAILED', Completed: 'COMPLETED', All: undefined }
+// retryOperations maps a batch operation type to the API operation that retries its failed items.
 const retryOperations = {
   RESOLVE_INCIDENT: 'resolveIncidentsBatchOperation',
   CANCEL_PROCESS_INSTANCE: 'cancelProcessInstancesBatchOperation',

@@ -176,9 +176,11 @@ function IncidentGroup({ message, instances, first: main }: { message: string; i
   )
 }
 
+// sinceText formats a time, including the date if it is at least 20 hours ago.
 const sinceText = (time: string) =>
   Date.now() - Date.parse(time) < 20 * 3_600_000 ? formatTime(time) : formatDateTime(time)
 
+// useElementLabel returns a label made of the process name and the element name.
 function useElementLabel(definition?: string, element?: string): string {
   const { data: process } = useApi(
     'getProcessDefinition',
@@ -195,6 +197,7 @@ function useElementLabel(definition?: string, element?: string): string {
     .join(', ')
 }
 
+// IdleJobGroup warns about a job type that has waiting jobs but no worker.
 function IdleJobGroup({ type, jobs, more, since, process, definition, element }: IdleJobs) {
   const names = useElementLabel(definition, element)
   return (
@@ -291,6 +294,7 @@ function ActiveBatchOperations() {
   )
 }
 
+// ExampleStatus shows that the order example is running, with a button to stop it.
 function ExampleStatus() {
   const [isStopped, setStopped] = useState(false)
   if (isStopped) return null

@@ -6,6 +6,7 @@ import { tenantQuery } from '../../api/tenant'
 import { ActivityChart, HourAxis, maxCount } from '../../components/timeline'
 import { formatCount, formatDuration, plural } from '../../lib/format'
 
+// maxRows limits the processes that get their own timeline row.
 const maxRows = 6
 
 // ProcessTimelines shows an activity chart for each of the most active processes.

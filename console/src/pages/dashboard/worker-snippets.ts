@@ -1,5 +1,6 @@
 // Token is plain source code, or code with a highlighting class: k for keywords, s for strings, c for comments.
 
+// Token is plain source text, or a highlighted keyword (k), string (s) or comment (c).
 type Token = string | ['k' | 's' | 'c', string]
 export type Language = 'Go' | 'JavaScript' | 'Java' | 'Python' | 'curl'
 

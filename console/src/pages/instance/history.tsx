@@ -26,7 +26,9 @@ interface InstanceHistoryProps {
   onSeek: (until: number) => void
 }
 
+// width is the width of the time axis in SVG units.
 const width = 1088
+// replayDurationMs is how long replaying a whole instance takes.
 const replayDurationMs = 10_000
 
 // InstanceHistory shows a timeline with one row per element and a cursor for replaying the instance.
@@ -124,6 +126,7 @@ export function InstanceHistory(props: InstanceHistoryProps) {
   )
 }
 
+// useReplay advances the displayed time toward stop. It returns whether it is playing and a toggle function.
 function useReplay(start: number, stop: number, until: number, onSeek: (t: number) => void): [boolean, () => void] {
   const [playing, setPlaying] = useState(false)
   const from = useRef(until)
@@ -183,6 +186,7 @@ interface RowProps {
   isCalled?: boolean
 }
 
+// ElementRow draws the instances of one element on the time axis.
 function ElementRow(props: RowProps) {
   const { row, incidents, model, x, cursorX, stop, selected, onSelect, isCalled } = props
   const [isExpanded, setExpanded] = useState(true)
@@ -284,6 +288,7 @@ function takenFlowName(
   return after[0]?.name ?? ''
 }
 
+// DurationBar draws an element instance from its start to its end or stop. x maps a time to a position.
 function DurationBar({
   elementInstance,
   x,

@@ -308,6 +308,7 @@ function StateBadge({
   return <span className="pill run">active for {formatRoughDuration(duration)}</span>
 }
 
+// badgesOf returns the diagram badges for incidents and for active or repeated elements, as of the time until.
 function badgesOf(
   historyRows: ReturnType<typeof buildHistoryRows>,
   markers: Record<string, string>,

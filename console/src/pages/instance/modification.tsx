@@ -52,6 +52,7 @@ export function useModificationPlan(model: Model | undefined, elementInstances: 
   }
 }
 
+// toInstructions converts planned token changes to a process instance modification request.
 function toInstructions(
   changes: TokenChange[],
   variables: Record<string, unknown>,

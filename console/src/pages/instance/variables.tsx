@@ -16,6 +16,7 @@ interface VariablesProps {
   onAdded: () => void
 }
 
+// Edited identifies the variable that is open in the dialog.
 interface Edited {
   name: string
   scope: string
@@ -193,6 +194,7 @@ function VariableDialog({
   )
 }
 
+// pretty indents JSON and returns invalid JSON unchanged.
 function pretty(value: string): string {
   try {
     return toJson(parseJson(value), 2)

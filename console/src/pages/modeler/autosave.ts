@@ -1,5 +1,6 @@
 import type { Editor } from './modeler'
 
+// debounceMs is the delay between the last edit and saving.
 const debounceMs = 700
 
 export interface Autosave {

@@ -219,6 +219,7 @@ export default function EditModel({ params }: { params: { id: string } }) {
   )
 }
 
+// useMarkers applies CSS classes to the editor's diagram elements by ID.
 function useMarkers(editor: Editor | undefined, markers: Record<string, string>, drawing: string) {
   const text = toJson(markers)
   useEffect(() => {

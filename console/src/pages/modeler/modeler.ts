@@ -13,8 +13,10 @@ import 'bpmn-js/dist/assets/diagram-js.css'
 import '@bpmn-io/properties-panel/dist/assets/properties-panel.css'
 import { rendererOptions } from '../../components/diagram'
 
+// Service is an untyped bpmn-js service, such as the canvas.
 type Service = Record<string, (...args: unknown[]) => unknown>
 
+// Editor is the part of the bpmn-js modeler that the console uses.
 export interface Editor {
   importXML(xml: string): Promise<{ warnings: unknown[] }>
   saveXML(options: { format: boolean }): Promise<{ xml?: string }>

@@ -17,6 +17,7 @@ interface SimulationProps {
   onClose: () => void
 }
 
+// Snapshot is the state of the simulated process instance at one point in time.
 interface Snapshot {
   instance: Schemas['ProcessInstanceResult']
   elementInstances: ElementInstance[]
@@ -27,6 +28,7 @@ interface Snapshot {
   due?: number
 }
 
+// width is the width of the simulation timeline in SVG units.
 const width = 960
 
 // Simulation runs a draft in a temporary cluster. The user completes jobs and tasks and advances the clock.

@@ -5,6 +5,7 @@ import { useApi } from '../../api/query'
 import type { Badge } from '../../components/diagram'
 import { formatCount, formatDuration } from '../../lib/format'
 
+// Metric selects what the diagram shows per element: instance counts, durations or incidents.
 export type Metric = 'counts' | 'time' | 'incidents'
 export interface Durations {
   median: Record<string, number> // milliseconds by element
@@ -13,6 +14,7 @@ export interface Durations {
 
 // Versions selects one version of a process by key, or all versions by ID.
 export type Versions = { processDefinitionId?: string; processDefinitionKey?: string }
+// isKnown reports whether versions identifies a process by ID or definition key.
 const isKnown = (versions: Versions) => !!(versions.processDefinitionId || versions.processDefinitionKey)
 
 // useDurations returns the median duration per element over the latest 1,000 completed element instances.

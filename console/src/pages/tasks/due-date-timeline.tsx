@@ -4,8 +4,11 @@ import { useTasks } from '../../api/tasks'
 import { formatCount } from '../../lib/format'
 import { useNow } from '../../lib/use-now'
 
+// width is the width of the time axis in SVG units.
 const width = 960
+// day is one day in milliseconds.
 const day = 86_400_000
+// days is the number of days that the time axis spans.
 const days = 7.75
 
 // DueDateTimeline plots the due dates of tasks over the next seven days.

@@ -133,6 +133,7 @@ const useTaskCount = (tab: TaskTab, user: CurrentUser) =>
     { enabled: tab !== 'mine' || !!user.name },
   ).data?.page.totalItems ?? 0
 
+// TaskDate shows a task's completion date or else its due date, highlighted if overdue.
 function TaskDate({ task }: { task: Task }) {
   if (task.completionDate)
     return <time title={formatFullDate(task.completionDate)}>{formatDateTime(task.completionDate)}</time>
