@@ -98,7 +98,7 @@ func (m MTLS) decryptKey(text []byte) ([]byte, error) {
 		}
 		rest = after
 		encrypted := block.Type == "ENCRYPTED PRIVATE KEY"
-		old := x509.IsEncryptedPEMBlock(block) //lint:ignore SA1019 many keys still use legacy PEM encryption
+		old := x509.IsEncryptedPEMBlock(block) //nolint:staticcheck // many keys still use legacy PEM encryption
 		if !encrypted && !old {
 			continue
 		}
@@ -112,7 +112,7 @@ func (m MTLS) decryptKey(text []byte) ([]byte, error) {
 			}
 			return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), nil
 		}
-		der, err := x509.DecryptPEMBlock(block, []byte(m.Passphrase)) //lint:ignore SA1019 see above
+		der, err := x509.DecryptPEMBlock(block, []byte(m.Passphrase)) //nolint:staticcheck // see above
 		if err != nil {
 			return nil, fmt.Errorf("decrypting the key: %w", err)
 		}

@@ -107,7 +107,7 @@ func product(_ *evaluation, list []Value) (Value, bool) {
 }
 
 func accumulate(v Value, list []Value, op func(a, b Value) (Value, bool)) (Value, bool) {
-	ok := true
+	var ok bool
 	for _, x := range list {
 		if v, ok = op(v, x); !ok {
 			return Null, false

@@ -222,7 +222,7 @@ func TestHandlerFailuresRaiseIncidents(t *testing.T) {
 	if len(got.errors) == 0 {
 		t.Error("no failure was reported")
 	}
-	var failed error = errors.New("mine")
+	failed := errors.New("mine")
 	got = captureFailures(t, func(t testing.TB) {
 		c := tuttitest.New(t)
 		c.DeployText("loop.bpmn", loop)

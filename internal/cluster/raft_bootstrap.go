@@ -202,7 +202,7 @@ func (n *raftNode) bootstrapOrJoin() error {
 			return errors.New(
 				"this node and another hold data of different clusters: start all but one with an empty data directory")
 		case at >= 0 && others[at].Partitions > 0 && others[at].Partitions != n.c.opts.Partitions: // reject before joining
-			return fmt.Errorf("the cluster has %d partitions, but %d were asked for; the number cannot be changed: start "+
+			return fmt.Errorf("the cluster has %d partitions, but the setting is %d; the number cannot be changed: start "+
 				"with --partitions %[1]d",
 				others[at].Partitions, n.c.opts.Partitions)
 		case at >= 0:

@@ -31,7 +31,7 @@ func (c *Cluster) openStores() (err error) {
 		return err
 	}
 	if id.Partitions != c.opts.Partitions { // routing depends on the partition count
-		return fmt.Errorf("the data directory was made with %d partitions, but %d were asked for; the number cannot be "+
+		return fmt.Errorf("the data directory was made with %d partitions, but the setting is %d; the number cannot be "+
 			"changed: start with --partitions %d",
 			id.Partitions, c.opts.Partitions, id.Partitions)
 	}

@@ -141,12 +141,12 @@ func (r *EgressPolicy) dial(ctx context.Context, network, address string) (net.C
 		return nil, err
 	}
 	timeout, _ := ctx.Value(connectTimeoutKey{}).(time.Duration)
-	secrets := net.Dialer{Timeout: timeout, Control: func(_, resolved string, _ syscall.RawConn) error {
+	dialer := net.Dialer{Timeout: timeout, Control: func(_, resolved string, _ syscall.RawConn) error {
 		to, err := netip.ParseAddrPort(resolved)
 		if err != nil {
 			return err
 		}
 		return r.check(host, to)
 	}}
-	return secrets.DialContext(ctx, network, address)
+	return dialer.DialContext(ctx, network, address)
 }

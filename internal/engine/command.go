@@ -90,7 +90,7 @@ func PermissionDenied(operation string, rule identity.Rule, s identity.Subject) 
 	if s.Only != nil {
 		need = s.Only
 	}
-	return Reject(Forbidden, "You may not use the operation %s here: it needs one of the permissions %v on %s.",
+	return Reject(Forbidden, "Permission denied: the operation %s needs one of the permissions %v on %s.",
 		operation, need, on)
 }
 

@@ -179,7 +179,7 @@ func TestChartThreeNodes(t *testing.T) {
 		o := values["orchestration"].(yamlMap)
 		o["clusterSize"], o["podLabels"] = 3, yamlMap{"team": "orders"}
 		o["security"] = yamlMap{"authorizations": yamlMap{"enabled": false}}
-		o["configuration"] = yamlMap{"tutti": yamlMap{"retention": yamlMap{"age": "30d"}}}
+		o["configuration"] = yamlMap{"tutti": yamlMap{"history": yamlMap{"retention": "30d"}}}
 		o["env"] = []any{yamlMap{"name": "TUTTI_ADMIN", "value": "ada:lovelace"}}
 	})
 	c := loadChartConfig(t, objects)

@@ -30,10 +30,10 @@ const stateAliases = new Map([
 // canonicalState converts a state name to lower case and resolves aliases.
 const canonicalState = (text: string) => stateAliases.get(text.toLowerCase()) ?? text.toLowerCase()
 
-// expect returns results (the user's input) if isValid, and otherwise throws an error that quotes it.
-function expect(isValid: boolean, expected: string, results: string): string {
-  if (!isValid) throw new Error(`Expected ${expected}, found "${results}".`)
-  return results
+// expect returns input if isValid, and otherwise throws an error that quotes it.
+function expect(isValid: boolean, expected: string, input: string): string {
+  if (!isValid) throw new Error(`Expected ${expected}, found "${input}".`)
+  return input
 }
 
 function parseState(text: string): InstanceFilter {

@@ -59,6 +59,8 @@ func taskCommands() []commandSpec {
 		},
 	}, {
 		use: "assign TASK USER", short: "Assign a user task", args: cobra.ExactArgs(2), suggest: suggestTaskKeys(false),
+		long: `Assign a user task, replacing any assignee. This needs the permission to update the task.
+A candidate claims a task with: tutti assign user-task TASK USER --allowOverride=false`,
 		run: func(ctx context.Context, s *session, args []string) error {
 			if err := s.client.Assign(ctx, client.UserTaskKey(args[0]), args[1]); err != nil {
 				return err

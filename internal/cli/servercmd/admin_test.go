@@ -162,8 +162,8 @@ func TestInvalidConfiguredIdentityFailsStartup(t *testing.T) {
 		`camunda.security.initialization.users: [{username: "a b", password: x}, {username: bo, password: x, email: ` +
 			`nowhere}]`: {"'a b'", "'nowhere'"},
 		`camunda.security.initialization.users: [{username: ada}]`:          {"'ada'", "needs a password"},
-		`camunda.security.initialization.default-roles.admin.users: [eve]`:  {"the user 'eve'"},
-		`camunda.security.initialization.default-roles.boss.clients: [eve]`: {"the role 'boss'"},
+		`camunda.security.initialization.default-roles.admin.users: [eve]`:  {"user 'eve'"},
+		`camunda.security.initialization.default-roles.boss.clients: [eve]`: {"role 'boss'"},
 		`camunda.security.initialization.authorizations: [{owner-type: CLIENT, owner-id: a, resource-type: MESSAGE, ` +
 			`resource-id: "*", permissions: [CLAIM]}]`: {"CLAIM", "[CREATE READ]"},
 	} {

@@ -39,6 +39,9 @@ func (c *collector) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, s := range body.ResourceSpans[0].ScopeSpans[0].Spans {
+		// OTLP/JSON allows hex digits in either case.
+		s.TraceID, s.SpanID = strings.ToLower(s.TraceID), strings.ToLower(s.SpanID)
+		s.ParentSpanID = strings.ToLower(s.ParentSpanID)
 		c.spans[s.SpanID] = s
 	}
 }

@@ -281,7 +281,10 @@ func TestAClusterThroughItsLife(t *testing.T) {
 	for leader.Status().Leader == old {
 		news := leader.Leading()
 		leader.TransferLeadership(4)
-		<-news
+		select {
+		case <-news:
+		case <-time.After(patience): // Raft abandons a transfer after one election timeout
+		}
 	}
 	change(t, n.leader(t), Member{old, Removed})
 	n.stop(t, old)

@@ -14,7 +14,7 @@ func authorize(tx *engine.Tx, cmd engine.Command, call engine.Call) *engine.Reje
 	for _, tenant := range tenantsOf(cmd) {
 		if !call.Caller.Access.HasTenant(engine.TenantOrDefault(tenant)) {
 			return engine.Reject(engine.Forbidden,
-				"You may not use the operation %s for the tenant '%s': you are not a member of it.",
+				"Permission denied for the operation %s in the tenant '%s': you are not a member of it.",
 				call.Operation, engine.TenantOrDefault(tenant))
 		}
 	}

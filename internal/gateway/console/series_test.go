@@ -10,27 +10,29 @@ import (
 )
 
 func TestSeriesShrinksReadsThatTimeOut(t *testing.T) {
-	read := map[int64]bool{}
-	s := seriesCache{read: func(ctx context.Context, from, to int64) ([]search.Slot, error) {
-		if to-from > 3 {
-			<-ctx.Done()
-			return nil, ctx.Err()
-		}
-		for ; from < to; from++ {
-			read[from] = true
-		}
-		return nil, nil
-	}}
-	now := time.Now()
-	for range 10 * maxSlotsPerRead {
-		if s.recent(t.Context(), &search.View{}, now, 60).Complete {
-			if len(read) != 60 {
-				t.Fatalf("the series is complete with %d of 60 slots", len(read))
+	synctest.Test(t, func(t *testing.T) {
+		read := map[int64]bool{}
+		s := seriesCache{read: func(ctx context.Context, from, to int64) ([]search.Slot, error) {
+			if to-from > 3 {
+				<-ctx.Done()
+				return nil, ctx.Err()
 			}
-			return
+			for ; from < to; from++ {
+				read[from] = true
+			}
+			return nil, nil
+		}}
+		now := time.Now()
+		for range 10 * maxSlotsPerRead {
+			if s.recent(t.Context(), &search.View{}, now, 60).Complete {
+				if len(read) != 60 {
+					t.Fatalf("the series is complete with %d of 60 slots", len(read))
+				}
+				return
+			}
 		}
-	}
-	t.Fatalf("%d of 60 slots were read before progress stopped", len(read))
+		t.Fatalf("%d of 60 slots were read before progress stopped", len(read))
+	})
 }
 
 // TestSeriesPacesRecentAndOldSlotsSeparately checks that fast reads of recent slots do not enlarge the slow reads of

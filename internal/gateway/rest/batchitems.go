@@ -279,8 +279,11 @@ func (bh batchHandlers) newestStart(ctx context.Context) (int64, error) {
 		Sort: []search.SortField{{Field: "startDate", Desc: true}},
 		Page: search.Page{Limit: 1},
 	})
-	if err != nil || len(found.Items) == 0 {
-		return 0, err
+	if err != nil {
+		return 0, searchProblem(err)
+	}
+	if len(found.Items) == 0 {
+		return 0, nil
 	}
 	return found.Items[0].StartedAt, nil
 }

@@ -172,7 +172,7 @@ func TestBrowserLoginThroughProvider(t *testing.T) {
 	}
 	b.runSteps(
 		[]string{"logged in", "GET", "/v2/authentication/me", "", `200 "username":"ada"`},
-		[]string{"the code is used up", "GET", back, "", "401 not begun"},
+		[]string{"the code is used up", "GET", back, "", "401 has expired"},
 		[]string{"still logged in", "GET", "/v2/authentication/me", "", `200 "roles":["admin"]`},
 		[]string{"not by a password", "POST", "/console/login", `{"username":"ada","password":"secret"}`,
 			"401 identity provider"},
@@ -203,7 +203,7 @@ func TestProviderOutage(t *testing.T) {
 			t.Errorf("got %d %s", status, text)
 		}
 	}
-	if n := strings.Count(log.String(), "identity provider is unavailable"); n != 1 {
+	if n := strings.Count(log.String(), "Login through the identity provider is unavailable"); n != 1 {
 		t.Errorf("the log has it %d times: %s", n, &log)
 	}
 }
