@@ -63,7 +63,8 @@ func (o *order) decode(text string) (c cursor, err error) {
 			ErrCursor)
 	}
 	for i, f := range o.fields[:len(o.fields)-1] {
-		v, ok := list[i+1], true
+		v := list[i+1]
+		var ok bool
 		switch x := v.(type) {
 		case json.Number:
 			n, err := x.Int64()
