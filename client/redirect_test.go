@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -80,23 +81,23 @@ func (untracedTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 
 // TestPossiblySentRequestIsNotErrNotSent covers a transport without tracing and a failed retry after a sent attempt.
 func TestPossiblySentRequestIsNotErrNotSent(t *testing.T) {
-	calls := 0
+	var calls atomic.Int32
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		calls++
+		calls.Add(1)
 		connection, _, _ := w.(http.Hijacker).Hijack()
 		_ = connection.Close()
 	}))
 	t.Cleanup(server.Close)
 	_, err := newTestClient(t, server.URL, WithHTTPClient(&http.Client{Transport: untracedTransport{}})).PublishMessage(
 		t.Context(), MessagePublicationRequest{Name: "m"})
-	if calls != 1 || errors.Is(err, ErrNotSent) || !errors.Is(err, ErrNetwork) {
-		t.Errorf("%d calls, %v", calls, err)
+	if calls.Load() != 1 || errors.Is(err, ErrNotSent) || !errors.Is(err, ErrNetwork) {
+		t.Errorf("%d calls, %v", calls.Load(), err)
 	}
 
 	cl := newTestClient(t, server.URL, WithRetry(Retry{Base: time.Millisecond}), WithHooks(Hooks{
 		Retry: func(context.Context, Call, int, time.Duration, error) { _ = server.Listener.Close() }}))
 	_, err = cl.PublishMessage(t.Context(), MessagePublicationRequest{Name: "m"}, Idempotent())
-	if calls != 2 || errors.Is(err, ErrNotSent) {
-		t.Errorf("%d calls, %v", calls, err)
+	if calls.Load() != 2 || errors.Is(err, ErrNotSent) {
+		t.Errorf("%d calls, %v", calls.Load(), err)
 	}
 }
