@@ -52,7 +52,7 @@ func (s *state) interceptPolls(cluster http.Handler) http.Handler {
 		}
 		body["requestTimeout"] = shortPollTimeout.Milliseconds()
 		text, _ = json.Marshal(body)
-		got := s.pollJobs(worker, time.Duration(timeout)*time.Millisecond, func() *response {
+		got := s.pollJobs(r.Context(), worker, time.Duration(timeout)*time.Millisecond, func() *response {
 			again, resp := r.Clone(r.Context()), &response{header: http.Header{}, status: http.StatusOK}
 			again.Body, again.ContentLength = io.NopCloser(bytes.NewReader(text)), int64(len(text))
 			cluster.ServeHTTP(resp, again)
@@ -64,8 +64,11 @@ func (s *state) interceptPolls(cluster http.Handler) http.Handler {
 	})
 }
 
-// pollJobs repeats a short poll until it returns jobs, fails or timeout expires.
-func (s *state) pollJobs(worker *client.Worker, timeout time.Duration, once func() *response) *response {
+// pollJobs repeats a short poll until it returns jobs, fails, timeout expires or ctx is done. A canceled poll returns
+// immediately, so repeating it would flood the partition.
+func (s *state) pollJobs(
+	ctx context.Context, worker *client.Worker, timeout time.Duration, once func() *response,
+) *response {
 	for end := time.Now().Add(timeout); ; {
 		round := s.workers.currentRound()
 		got := once()
@@ -75,7 +78,7 @@ func (s *state) pollJobs(worker *client.Worker, timeout time.Duration, once func
 			return got
 		}
 		s.workers.recordEmptyPoll(worker, round)
-		if time.Now().After(end) {
+		if ctx.Err() != nil || time.Now().After(end) {
 			return got
 		}
 	}
