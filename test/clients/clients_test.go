@@ -24,7 +24,7 @@ func serve(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := httptest.NewServer(c.Handler())
+	server := httptest.NewServer(idleBeforeReads(c))
 	t.Cleanup(func() {
 		server.CloseClientConnections()
 		server.Close()

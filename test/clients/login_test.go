@@ -30,7 +30,7 @@ func serveWithAuth(t *testing.T, o tutti.Options) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := httptest.NewServer(c.Handler())
+	server := httptest.NewServer(idleBeforeReads(c))
 	t.Cleanup(func() {
 		server.CloseClientConnections()
 		server.Close()
