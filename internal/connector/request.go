@@ -39,7 +39,7 @@ func modelErrorf(format string, args ...any) error { return modelError{fmt.Error
 var methods = map[string]bool{"GET": false, "HEAD": false, "DELETE": false, "POST": true, "PUT": true, "PATCH": true}
 
 // parseRequest validates an element's inputs.
-func parseRequest(in feel.Value) (*request, error) {
+func parseRequest(in feel.Value, load documentLoader) (*request, error) {
 	get := func(name string) feel.Value { return entry(in, name) }
 	r := &request{
 		method:  strings.ToUpper(toString(get("method"))),
@@ -77,7 +77,7 @@ func parseRequest(in feel.Value) (*request, error) {
 		if toString(get("ignoreNullValues")) == "true" {
 			body = withoutNulls(body)
 		}
-		err = r.setBody(body)
+		err = r.setBody(body, load)
 	}
 	return r, err
 }
@@ -113,19 +113,21 @@ func (r *request) header(name string) string {
 }
 
 // setBody encodes body according to the content type. A string is sent unchanged.
-func (r *request) setBody(body feel.Value) error {
+func (r *request) setBody(body feel.Value, load documentLoader) (err error) {
 	if r.contentType = r.header("Content-Type"); r.contentType == "" {
 		r.contentType = "application/json"
 	}
 	kind, _, _ := strings.Cut(strings.ToLower(r.contentType), ";")
+	if kind = strings.TrimSpace(kind); kind == "multipart/form-data" {
+		r.body, r.contentType, err = encodeMultipart(body, load)
+		return err
+	}
+	if body, err = inlineDocuments(body, load); err != nil {
+		return err
+	}
 	text, isText := body.AsString()
-	switch strings.TrimSpace(kind) {
-	case "multipart/form-data":
-		return modelErrorf("multipart/form-data is not supported; use JSON, a URL-encoded form or a string")
-	case "application/x-www-form-urlencoded":
-		if !isText {
-			text, isText = toURLValues(body).Encode(), true
-		}
+	if kind == "application/x-www-form-urlencoded" && !isText {
+		text, isText = toURLValues(body).Encode(), true
 	}
 	if isText {
 		r.body = []byte(text)

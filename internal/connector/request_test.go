@@ -46,6 +46,14 @@ func TestRequestInputs(t *testing.T) {
 		"variables are not inputs": {``, "method + body", "GET"}, // the process has variables with these names
 		"a secret within a context": {`headers = ={"X-Key": "<{{secrets.KEY}}>" + orderId}`, "headers.XKey",
 			"<k-4711>A-17"},
+		"secret through two helper inputs": {
+			"token = {{secrets.KEY}}\nkey = =\"<\" + token\nheaders = ={\"X-Key\": key + untrusted}",
+			"headers.XKey", "<k-4711{{secrets.KEY}} secrets.KEY",
+		},
+		"variable through a helper input": {
+			"token = {{secrets.KEY}}\nkey = =untrusted\nheaders = ={\"X-Key\": key}",
+			"headers.XKey", "{{secrets.KEY}} secrets.KEY",
+		},
 		"reference in a variable": {`headers = ={"X-Key": untrusted}`, "headers.XKey",
 			"{{secrets.KEY}} secrets.KEY"},
 		"references in the model and a variable": {`headers = ={"X-Key": "{{secrets.KEY}}" + untrusted}`, "headers.XKey",

@@ -51,49 +51,49 @@ func (sr *secretResolver) resolve(text string) (string, error) {
 	return sr.replaceReferences(text, func(_, value string) string { return value })
 }
 
-// resolveInput returns the value of an input mapping with its secrets. given is the value in the job's variables.
-func (sr *secretResolver) resolveInput(m bpmn.Mapping, given feel.Value, vars feel.Variables) (feel.Value, error) {
-	source := m.Source.Source
-	if len(sr.secrets.findReferences(source)) == 0 {
-		return given, nil
-	}
-	if m.Source.Static {
-		if text, ok := given.AsString(); !ok || text != source {
-			return given, nil // the variable was overwritten after the mapping was applied
+// resolveInputs returns the values of the input mappings, taken from the job's variables, with secrets substituted.
+func (sr *secretResolver) resolveInputs(mappings []bpmn.Mapping, variables feel.Value) (feel.Value, error) {
+	var markers markerSet
+	inputs, scope := feel.NewContext(), variables
+	for _, m := range mappings {
+		given := variables
+		for _, name := range m.Target {
+			given = entry(given, name)
 		}
-		text, err := sr.resolve(source)
-		return feel.String(text), err
+		marked, err := sr.markInput(m, given, scope, &markers)
+		if err != nil {
+			return inputs, modelErrorf("the input %s: %w", m.RawTarget, err)
+		}
+		inputs, scope = withPath(inputs, m.Target, marked), withPath(scope, m.Target, marked)
 	}
-	filled, err := sr.resolveExpressionInput(strings.TrimPrefix(source, "="), given, vars)
-	if err != nil {
-		return filled, fmt.Errorf("the input %s: %w", m.RawTarget, err)
-	}
-	return filled, nil
+	return mapStrings(inputs, markers.toSecrets), nil
 }
 
-// resolveExpressionInput substitutes secrets in given, which the engine computed from the expression source.
-func (sr *secretResolver) resolveExpressionInput(
-	source string, given feel.Value, vars feel.Variables,
-) (feel.Value, error) {
-	var marks, values, texts []string
-	marked, err := sr.replaceReferences(source, func(reference, value string) string {
-		mark := rand.Text()
-		marks, values, texts = append(marks, reference), append(values, mark, value), append(texts, mark, reference)
-		return mark
-	})
+// markInput returns an input's value with a marker in place of each reference that comes from the model. given is the
+// value in the job's variables, and scope holds the job's variables with the markers of earlier inputs.
+func (sr *secretResolver) markInput(m bpmn.Mapping, given, scope feel.Value, markers *markerSet) (feel.Value, error) {
+	if text, _ := given.AsString(); m.Source.Static && text != m.Source.Source {
+		return given, nil // the variable was overwritten after the mapping was applied
+	}
+	source, err := sr.replaceReferences(m.Source.Source, markers.add)
 	if err != nil {
-		return feel.Null, err
+		return given, err
 	}
-	again, err := evaluate(marked, vars)
+	hasReferences := source != m.Source.Source
+	switch {
+	case m.Source.Static && hasReferences:
+		return feel.String(source), nil
+	case m.Source.Static || len(*markers) == 0:
+		return given, nil
+	}
+	marked, err := evaluate(source, feel.VariablesOf(scope))
+	if !hasReferences && (err != nil || !markers.occurIn(marked)) {
+		return given, nil // the expression does not pass on an earlier input's secret
+	}
 	if err != nil {
-		return feel.Null, err
+		return given, err
 	}
-	f := &markerReplacer{
-		references:   marks,
-		toSecrets:    strings.NewReplacer(values...),
-		toReferences: strings.NewReplacer(texts...),
-	}
-	return f.merge(given, again)
+	return markers.merge(given, marked)
 }
 
 // stringEscaper escapes a value for a FEEL string literal.
@@ -137,25 +137,53 @@ func (sr *secretResolver) replaceReferences(text string, by func(reference, valu
 	return out.String() + text[done:], nil
 }
 
-// markerReplacer replaces markers with secrets. A marker is a random string that is substituted for a secret reference
-// before an input is re-evaluated, to distinguish references in the model from those in variables.
-type markerReplacer struct {
-	references              []string          // as written in the expression
-	toSecrets, toReferences *strings.Replacer // replace markers with secrets, and with the references they stand for
+// marker is a random string that stands for a secret reference in the model.
+type marker struct{ text, reference, secret string }
+
+// markerSet holds the markers of one job.
+type markerSet []marker
+
+// add returns a new marker's text.
+func (s *markerSet) add(reference, secret string) string {
+	text := rand.Text()
+	*s = append(*s, marker{text, reference, secret})
+	return text
 }
 
-// merge walks the job's value and the re-evaluated value together. Where two strings differ only in markers, it
-// substitutes the secrets.
-func (f *markerReplacer) merge(given, marked feel.Value) (feel.Value, error) {
+// occurIn reports whether v contains a marker.
+func (s markerSet) occurIn(v feel.Value) bool {
+	text := string(v.AppendJSON(nil))
+	return s.toReferences(text) != text
+}
+
+// toSecrets replaces the markers in text with their secrets.
+func (s markerSet) toSecrets(text string) string {
+	for _, m := range s {
+		text = strings.ReplaceAll(text, m.text, m.secret)
+	}
+	return text
+}
+
+// toReferences replaces the markers in text with the references that they stand for.
+func (s markerSet) toReferences(text string) string {
+	for _, m := range s {
+		text = strings.ReplaceAll(text, m.text, m.reference)
+	}
+	return text
+}
+
+// merge walks the job's value and the re-evaluated value together. Where two strings differ only in markers, it takes
+// the marked one.
+func (s markerSet) merge(given, marked feel.Value) (feel.Value, error) {
 	var err error
 	switch given.Kind() {
 	case feel.KindString:
 		text, _ := given.AsString()
 		other, _ := marked.AsString()
 		switch {
-		case f.toReferences.Replace(other) == text:
-			return feel.String(f.toSecrets.Replace(other)), nil
-		case slices.ContainsFunc(f.references, func(r string) bool { return strings.Contains(text, r) }):
+		case s.toReferences(other) == text:
+			return feel.String(other), nil
+		case slices.ContainsFunc(s, func(m marker) bool { return strings.Contains(text, m.reference) }):
 			return given, errAmbiguousReference
 		}
 	case feel.KindList:
@@ -167,7 +195,7 @@ func (f *markerReplacer) merge(given, marked feel.Value) (feel.Value, error) {
 			if i < len(others) {
 				other = others[i]
 			}
-			if out[i], err = f.merge(out[i], other); err != nil {
+			if out[i], err = s.merge(out[i], other); err != nil {
 				return given, err
 			}
 		}
@@ -176,7 +204,7 @@ func (f *markerReplacer) merge(given, marked feel.Value) (feel.Value, error) {
 		var out []feel.Entry
 		for key, value := range given.Entries() {
 			other, _ := marked.Get(key)
-			if value, err = f.merge(value, other); err != nil {
+			if value, err = s.merge(value, other); err != nil {
 				return given, err
 			}
 			out = append(out, feel.Entry{Key: key, Value: value})

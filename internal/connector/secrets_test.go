@@ -42,11 +42,11 @@ func FuzzSecretsOfVariables(f *testing.F) {
 	f.Fuzz(func(t *testing.T, variable string) {
 		const source = `="<{{secrets.KEY}}>" + x`
 		variable = strings.ToValidUTF8(variable, "")
-		vars := feel.VariablesOf(feel.NewContext(feel.Entry{Key: "x", Value: feel.String(variable)}))
+		vars := feel.NewContext().With("x", feel.String(variable)).With("url", feel.String("<{{secrets.KEY}}>"+variable))
 		secrets := &secretResolver{secrets: Secrets{"KEY": "hunter2", "OTHER": "4711"}}
 		m := bpmn.Mapping{Source: bpmn.Expression{Source: source}, Target: []string{"url"}, RawTarget: "url"}
-		got, err := secrets.resolveInput(m, feel.String("<{{secrets.KEY}}>"+variable), vars)
-		if text, _ := got.AsString(); err != nil || text != "<hunter2>"+variable {
+		got, err := secrets.resolveInputs([]bpmn.Mapping{m}, vars)
+		if text, _ := entry(got, "url").AsString(); err != nil || text != "<hunter2>"+variable {
 			t.Errorf("%q became %q, %v", variable, text, err)
 		}
 	})

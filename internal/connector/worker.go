@@ -45,7 +45,7 @@ func (c *httpWorker) execute(ctx context.Context, job *client.Job, secrets *secr
 	if err != nil {
 		return feel.Null, err
 	}
-	r, err := parseRequest(in)
+	r, err := parseRequest(in, newDocumentLoader(ctx, c.cluster))
 	if err != nil {
 		return feel.Null, err
 	}
@@ -74,20 +74,7 @@ func (c *httpWorker) inputs(ctx context.Context, job *client.Job, secrets *secre
 	if err != nil {
 		return feel.Null, err
 	}
-	given := feel.TrustedJSON(job.Variables.Raw())
-	vars := feel.VariablesOf(given)
-	in := feel.NewContext()
-	for _, m := range mappings {
-		value := given
-		for _, name := range m.Target {
-			value = entry(value, name)
-		}
-		if value, err = secrets.resolveInput(m, value, vars); err != nil {
-			return in, modelError{err}
-		}
-		in = withPath(in, m.Target, value)
-	}
-	return in, nil
+	return secrets.resolveInputs(mappings, feel.TrustedJSON(job.Variables.Raw()))
 }
 
 // withPath returns a copy of the context v with value set at the target path.

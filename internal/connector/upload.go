@@ -1,0 +1,128 @@
+package connector
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/base64"
+	"fmt"
+	"io"
+	"mime/multipart"
+	"net/textproto"
+	"slices"
+	"strings"
+
+	"github.com/tutti-io/tutti/client"
+	"github.com/tutti-io/tutti/feel"
+)
+
+// maxUploadBytes limits the total size of the documents in one request body, which is held in memory.
+const maxUploadBytes = 16 << 20
+
+// documentLoader returns the content of a document reference.
+type documentLoader func(reference feel.Value) ([]byte, error)
+
+// newDocumentLoader returns a loader for one request that enforces maxUploadBytes.
+func newDocumentLoader(ctx context.Context, cluster *client.Client) documentLoader {
+	remaining := int64(maxUploadBytes)
+	return func(reference feel.Value) ([]byte, error) {
+		id := toString(entry(reference, "documentId"))
+		file, err := cluster.GetDocument(ctx, id, client.DocumentStore(toString(entry(reference, "storeId"))),
+			client.ContentHash(toString(entry(reference, "contentHash"))))
+		if err != nil {
+			return nil, fmt.Errorf("read document %q for the request body: %w", id, err)
+		}
+		defer file.Close()
+		content, err := io.ReadAll(io.LimitReader(file, remaining+1))
+		if remaining -= int64(len(content)); remaining < 0 {
+			return nil, modelErrorf("with document %q, the documents in the request body exceed %d MiB: "+
+				"send a link, or use a job worker", id, maxUploadBytes>>20)
+		}
+		return content, err
+	}
+}
+
+func isDocumentReference(v feel.Value) bool {
+	return toString(entry(v, "camunda.document.type")) == "camunda"
+}
+
+// inlineDocuments replaces each document reference in v with the document's content in base64.
+func inlineDocuments(v feel.Value, load documentLoader) (_ feel.Value, err error) {
+	if isDocumentReference(v) {
+		content, err := load(v)
+		return feel.String(base64.StdEncoding.EncodeToString(content)), err
+	}
+	if items, ok := v.AsList(); ok {
+		items = slices.Clone(items)
+		for i := range items {
+			if items[i], err = inlineDocuments(items[i], load); err != nil {
+				return v, err
+			}
+		}
+		return feel.List(items...), nil
+	}
+	if v.Kind() != feel.KindContext {
+		return v, nil
+	}
+	var entries []feel.Entry
+	for key, value := range v.Entries() {
+		if value, err = inlineDocuments(value, load); err != nil {
+			return v, err
+		}
+		entries = append(entries, feel.Entry{Key: key, Value: value})
+	}
+	return feel.NewContext(entries...), nil
+}
+
+// encodeMultipart encodes a context as multipart/form-data. A list becomes one part per item.
+func encodeMultipart(body feel.Value, load documentLoader) (data []byte, contentType string, err error) {
+	if body.Kind() != feel.KindContext || isDocumentReference(body) {
+		return nil, "", modelErrorf("a multipart body must be a context of fields, such as {file: invoice}")
+	}
+	var out bytes.Buffer
+	form := multipart.NewWriter(&out)
+	for name, value := range body.Entries() {
+		items, isList := value.AsList()
+		if !isList {
+			items = []feel.Value{value}
+		}
+		for _, item := range items {
+			if err := writePart(form, name, item, load); err != nil {
+				return nil, "", err
+			}
+		}
+	}
+	err = form.Close()
+	return out.Bytes(), form.FormDataContentType(), err
+}
+
+// writePart writes a document as a file, a string as a field, and other values except null as JSON fields.
+func writePart(form *multipart.Writer, name string, value feel.Value, load documentLoader) error {
+	if value.IsNull() {
+		return nil
+	}
+	if text, ok := value.AsString(); ok {
+		return form.WriteField(name, text)
+	}
+	if !isDocumentReference(value) {
+		return form.WriteField(name, string(value.AppendJSON(nil)))
+	}
+	content, err := load(value)
+	if err != nil {
+		return err
+	}
+	metadata := entry(value, "metadata")
+	contentType := cmp.Or(toString(entry(metadata, "contentType")), "application/octet-stream")
+	fileName := cmp.Or(toString(entry(metadata, "fileName")), name)
+	if strings.ContainsAny(name+fileName+contentType, "\r\n") {
+		return modelErrorf("the file name or content type of the field %q contains a line break", name)
+	}
+	part, err := form.CreatePart(textproto.MIMEHeader{
+		"Content-Disposition": {multipart.FileContentDisposition(name, fileName)},
+		"Content-Type":        {contentType},
+	})
+	if err == nil {
+		_, err = part.Write(content)
+	}
+	return err
+}
