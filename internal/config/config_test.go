@@ -29,8 +29,8 @@ func TestDefaults(t *testing.T) {
 	}
 	want := Config{
 		Data:                "data",
-		Listen:              "127.0.0.1:8080",
-		Management:          "127.0.0.1:9600",
+		Listen:              "localhost:8080",
+		Management:          "localhost:9600",
 		GRPC:                "auto:26500",
 		MCP:                 true,
 		Partitions:          1,

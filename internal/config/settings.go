@@ -36,12 +36,12 @@ var serverSettings = []setting{
 		set:     stringSetter(func(c *Config) *string { return &c.Data }),
 	},
 	{
-		name: "listen", flag: "listen", defaultValue: "127.0.0.1:8080",
+		name: "listen", flag: "listen", defaultValue: "localhost:8080",
 		usage: "listen address of the REST API and console",
 		set:   addressSetter(func(c *Config) *string { return &c.Listen }, false),
 	},
 	{
-		name: "management", flag: "management", defaultValue: "127.0.0.1:9600",
+		name: "management", flag: "management", defaultValue: "localhost:9600",
 		usage: `listen address for health checks and metrics, or "off"`,
 		set:   addressSetter(func(c *Config) *string { return &c.Management }, true),
 	},

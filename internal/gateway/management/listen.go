@@ -14,7 +14,7 @@ import (
 // Listen opens a TCP listener with a connection limit below the open file limit. Errors mention flag, the option that
 // sets the address.
 func Listen(address, flag string) (net.Listener, error) {
-	listener, err := net.Listen("tcp", address)
+	listener, err := listenTCP(address)
 	switch {
 	case err == nil:
 		return newLimitListener(listener, int(max(1, min(openFileLimit()/fileLimitDivisor, maxConnections)))), nil
