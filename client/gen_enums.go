@@ -128,6 +128,23 @@ const (
 	BatchOperationTypeUpdateVariable           BatchOperationType = "UPDATE_VARIABLE"
 )
 
+// CloudStage is one of the values below; a newer server may return others.
+type CloudStage string
+
+const (
+	CloudStageDev  CloudStage = "dev"
+	CloudStageInt  CloudStage = "int"
+	CloudStageProd CloudStage = "prod"
+)
+
+// ClusterVariableKind is one of the values below; a newer server may return others.
+type ClusterVariableKind string
+
+const (
+	ClusterVariableKindJSON            ClusterVariableKind = "JSON"
+	ClusterVariableKindSecretReference ClusterVariableKind = "SECRET_REFERENCE"
+)
+
 // ClusterVariableScope is the scope of a cluster variable: global or tenant.
 type ClusterVariableScope string
 
@@ -306,6 +323,14 @@ const (
 	MessageSubscriptionMigrated   MessageSubscriptionState = "MIGRATED"
 )
 
+// MessageSubscriptionType is one of the values below; a newer server may return others.
+type MessageSubscriptionType string
+
+const (
+	MessageSubscriptionTypeStartEvent   MessageSubscriptionType = "START_EVENT"
+	MessageSubscriptionTypeProcessEvent MessageSubscriptionType = "PROCESS_EVENT"
+)
+
 // OwnerType is the type of an authorization's owner.
 type OwnerType string
 
@@ -334,6 +359,18 @@ const (
 	PartitionRoleLeader   PartitionRole = "leader"
 	PartitionRoleFollower PartitionRole = "follower"
 	PartitionRoleInactive PartitionRole = "inactive"
+)
+
+// PartitionState: Added in API 8.10.
+type PartitionState string
+
+const (
+	PartitionUnknown    PartitionState = "unknown"
+	PartitionJoining    PartitionState = "joining"
+	PartitionActive     PartitionState = "active"
+	PartitionLeaving    PartitionState = "leaving"
+	PartitionRecovering PartitionState = "recovering"
+	PartitionLearner    PartitionState = "learner"
 )
 
 // PermissionType is a permission on a resource.
@@ -447,4 +484,13 @@ const (
 	UserTaskCanceling  UserTaskState = "CANCELING"
 	UserTaskCanceled   UserTaskState = "CANCELED"
 	UserTaskFailed     UserTaskState = "FAILED"
+)
+
+// WebappComponent is one of the values below; a newer server may return others.
+type WebappComponent string
+
+const (
+	WebappComponentOperate  WebappComponent = "operate"
+	WebappComponentTasklist WebappComponent = "tasklist"
+	WebappComponentAdmin    WebappComponent = "admin"
 )

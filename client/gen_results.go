@@ -30,6 +30,14 @@ type ActivatedJobResult struct {
 	Tags                 []string             `json:"tags,omitzero"`
 	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Nullable[string] `json:"businessId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	JobLeaseToken Nullable[string] `json:"jobLeaseToken"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always "default".
+	PhysicalTenantID string `json:"physicalTenantId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always 0.
+	Priority int `json:"priority"`
 }
 
 // AuditLogResult is an item returned by [Client.SearchAuditLogs].
@@ -70,12 +78,23 @@ type AuditLogResult struct {
 	RelatedEntityKey  Nullable[AuditLogEntityKey]  `json:"relatedEntityKey"`
 	RelatedEntityType Nullable[AuditLogEntityType] `json:"relatedEntityType"`
 	EntityDescription Nullable[string]             `json:"entityDescription"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	InboundChannelToolName Nullable[string] `json:"inboundChannelToolName"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	InboundChannelType Nullable[string] `json:"inboundChannelType"`
 }
 
 // AuditLogSearchQueryResult is the response of [Client.SearchAuditLogs].
 type AuditLogSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []AuditLogResult        `json:"items,omitzero"`
+}
+
+// AuthenticationConfigurationResponse is used in [SystemConfigurationResponse.Authentication].
+type AuthenticationConfigurationResponse struct {
+	// Whether the session can be ended here.
+	CanLogout        bool `json:"canLogout"`
+	IsLoginDelegated bool `json:"isLoginDelegated"`
 }
 
 // AuthorizationCreateResult is the response of [Client.CreateAuthorization].
@@ -166,6 +185,8 @@ type BrokerInfo struct {
 	Port       int         `json:"port"`
 	Partitions []Partition `json:"partitions,omitzero"`
 	Version    string      `json:"version"`
+	// Added in API 8.10.
+	BrokerID string `json:"brokerId"`
 }
 
 // CamundaUserResult is the response of [Client.GetAuthentication].
@@ -186,11 +207,20 @@ type CamundaUserResult struct {
 	CanLogout bool `json:"canLogout"`
 }
 
+// CloudConfigurationResponse is used in [SystemConfigurationResponse.Cloud].
+type CloudConfigurationResponse struct {
+	Stage Nullable[CloudStage] `json:"stage"`
+}
+
 // ClusterVariableResult is the response of [Client.CreateGlobalClusterVariable].
 type ClusterVariableResult struct {
 	Name     string               `json:"name"`
 	Scope    ClusterVariableScope `json:"scope"`
 	TenantID Nullable[string]     `json:"tenantId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always JSON.
+	Kind ClusterVariableKind `json:"kind"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	Metadata Object `json:"metadata"`
 	// The value as JSON text.
 	Value string `json:"value"`
 }
@@ -206,10 +236,19 @@ type ClusterVariableSearchResult struct {
 	Name     string               `json:"name"`
 	Scope    ClusterVariableScope `json:"scope"`
 	TenantID Nullable[string]     `json:"tenantId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always JSON.
+	Kind ClusterVariableKind `json:"kind"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	Metadata Object `json:"metadata"`
 	// The value as JSON text, possibly truncated.
 	Value string `json:"value"`
 	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated bool `json:"isTruncated"`
+}
+
+// ComponentsConfigurationResponse is used in [SystemConfigurationResponse.Components].
+type ComponentsConfigurationResponse struct {
+	Active []WebappComponent `json:"active,omitzero"`
 }
 
 // CorrelatedMessageSubscriptionResult is an item returned by [Client.SearchCorrelatedMessageSubscriptions].
@@ -230,6 +269,8 @@ type CorrelatedMessageSubscriptionResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	SubscriptionKey        MessageSubscriptionKey       `json:"subscriptionKey"`
 	TenantID               string                       `json:"tenantId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Nullable[string] `json:"businessId"`
 }
 
 // CorrelatedMessageSubscriptionSearchQueryResult is the response of [Client.SearchCorrelatedMessageSubscriptions].
@@ -290,8 +331,10 @@ type DecisionInstanceGetQueryResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	State                  DecisionInstanceState        `json:"state"`
 	TenantID               string                       `json:"tenantId"`
-	EvaluatedInputs        []EvaluatedDecisionInputItem `json:"evaluatedInputs,omitzero"`
-	MatchedRules           []MatchedDecisionRuleItem    `json:"matchedRules,omitzero"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID      Nullable[string]             `json:"businessId"`
+	EvaluatedInputs []EvaluatedDecisionInputItem `json:"evaluatedInputs,omitzero"`
+	MatchedRules    []MatchedDecisionRuleItem    `json:"matchedRules,omitzero"`
 }
 
 // DecisionInstanceResult is an item returned by [Client.SearchDecisionInstances].
@@ -314,6 +357,8 @@ type DecisionInstanceResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	State                  DecisionInstanceState        `json:"state"`
 	TenantID               string                       `json:"tenantId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Nullable[string] `json:"businessId"`
 }
 
 // DecisionInstanceSearchQueryResult is the response of [Client.SearchDecisionInstances].
@@ -342,6 +387,12 @@ type DecisionRequirementsSearchQueryResult struct {
 type DeleteResourceResponse struct {
 	ResourceKey    ResourceKey                  `json:"resourceKey"`
 	BatchOperation *BatchOperationCreatedResult `json:"batchOperation"`
+}
+
+// DeploymentConfigurationResponse is used in [SystemConfigurationResponse.Deployment].
+type DeploymentConfigurationResponse struct {
+	IsMultiTenancyEnabled bool  `json:"isMultiTenancyEnabled"`
+	MaxRequestSize        int64 `json:"maxRequestSize"`
 }
 
 // DeploymentDecisionRequirementsResult is used in [DeploymentMetadataResult.DecisionRequirements].
@@ -551,11 +602,20 @@ type ExpressionEvaluationResult struct {
 	Result     Value  `json:"result"`
 	// The warnings of the evaluation.
 	Warnings []ExpressionEvaluationWarningItem `json:"warnings,omitzero"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	ReferencedSecrets []ExpressionSecretReferenceItem `json:"referencedSecrets,omitzero"`
 }
 
 // ExpressionEvaluationWarningItem is used in [ExpressionEvaluationResult.Warnings].
 type ExpressionEvaluationWarningItem struct {
 	Message string `json:"message"`
+}
+
+// ExpressionSecretReferenceItem is used in [ExpressionEvaluationResult.ReferencedSecrets].
+type ExpressionSecretReferenceItem struct {
+	// The store that has the file.
+	StoreID    string `json:"storeId"`
+	SecretName string `json:"secretName"`
 }
 
 // FormResult is the response of [Client.GetStartProcessForm].
@@ -756,6 +816,10 @@ type JobSearchResult struct {
 	Worker                 string                       `json:"worker"`
 	CreationTime           Nullable[time.Time]          `json:"creationTime"`
 	LastUpdateTime         Nullable[time.Time]          `json:"lastUpdateTime"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Nullable[string] `json:"businessId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always 0.
+	Priority int `json:"priority"`
 }
 
 // JobTimeSeriesStatisticsItem is an item returned by [Client.GetJobTimeSeriesStatistics].
@@ -868,6 +932,20 @@ type MessageSubscriptionResult struct {
 	// The value that matches a message to a subscription.
 	CorrelationKey Nullable[string] `json:"correlationKey"`
 	TenantID       string           `json:"tenantId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Nullable[string] `json:"businessId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	InboundConnectorType Nullable[string] `json:"inboundConnectorType"`
+	// Added in API 8.10.
+	MessageSubscriptionType MessageSubscriptionType `json:"messageSubscriptionType"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	ProcessDefinitionName Nullable[string] `json:"processDefinitionName"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	ProcessDefinitionVersion Nullable[int] `json:"processDefinitionVersion"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	ToolName Nullable[string] `json:"toolName"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	ToolProperties map[string]string `json:"toolProperties,omitzero"`
 }
 
 // MessageSubscriptionSearchQueryResult is the response of [Client.SearchMessageSubscriptions].
@@ -882,6 +960,8 @@ type Partition struct {
 	PartitionID int             `json:"partitionId"`
 	Role        PartitionRole   `json:"role"`
 	Health      PartitionHealth `json:"health"`
+	// Added in API 8.10.
+	State PartitionState `json:"state"`
 }
 
 // ProcessDefinitionElementStatisticsQueryResult is the response of [Client.GetProcessDefinitionStatistics].
@@ -1011,6 +1091,8 @@ type ProcessInstanceResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	Tags                   []string                     `json:"tags,omitzero"`
 	BusinessID             Nullable[string]             `json:"businessId"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	SuspendedDate Nullable[time.Time] `json:"suspendedDate"`
 }
 
 // ProcessInstanceSearchQueryResult is the response of [Client.SearchProcessInstances].
@@ -1141,6 +1223,14 @@ type StatusMetric struct {
 // SystemConfigurationResponse is the response of [Client.GetSystemConfiguration].
 type SystemConfigurationResponse struct {
 	JobMetrics JobMetricsConfigurationResponse `json:"jobMetrics"`
+	// Added in API 8.10.
+	Authentication AuthenticationConfigurationResponse `json:"authentication"`
+	// Added in API 8.10.
+	Cloud CloudConfigurationResponse `json:"cloud"`
+	// Added in API 8.10.
+	Components ComponentsConfigurationResponse `json:"components"`
+	// Added in API 8.10.
+	Deployment DeploymentConfigurationResponse `json:"deployment"`
 }
 
 // TenantCreateResult is the response of [Client.CreateTenant].
@@ -1287,6 +1377,8 @@ type UserTaskResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	FormKey                Nullable[FormKey]            `json:"formKey"`
 	Tags                   []string                     `json:"tags,omitzero"`
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Nullable[string] `json:"businessId"`
 }
 
 // UserTaskSearchQueryResult is the response of [Client.SearchUserTasks].

@@ -166,8 +166,11 @@ func TestPythonClient(t *testing.T) {
 	python := filepath.Join(dir, "own", "bin", "python")
 	run(t, dir, nil, python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r", "requirements.txt")
 	expectPassed(t, run(t, dir, nil, python, "check.py", serveGRPC(t), parcelModel(t)))
-	expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE"}, python,
-		"orchestration.py", parcelModel(t)))
+	for _, version := range []string{"9.0.1", "10.0.1"} {
+		run(t, dir, nil, python, "-m", "pip", "install", "--quiet", "camunda-orchestration-sdk=="+version)
+		expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE"}, python,
+			"orchestration.py", parcelModel(t)))
+	}
 }
 
 func TestGoClient(t *testing.T) {

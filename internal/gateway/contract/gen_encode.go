@@ -46,6 +46,14 @@ func (v *ActivatedJobResult) AppendJSON(b []byte) []byte {
 	b = appendList(b, v.Tags, appendString)
 	b = append(b, `,"rootProcessInstanceKey":`...)
 	b = appendOpt(b, v.RootProcessInstanceKey, appendKey)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
+	b = append(b, `,"jobLeaseToken":`...)
+	b = appendOpt(b, v.JobLeaseToken, appendString)
+	b = append(b, `,"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"priority":`...)
+	b = appendInt(b, v.Priority)
 	return append(b, '}')
 }
 
@@ -113,6 +121,10 @@ func (v *AuditLogResult) AppendJSON(b []byte) []byte {
 	b = appendOpt(b, v.RelatedEntityType, appendString)
 	b = append(b, `,"entityDescription":`...)
 	b = appendOpt(b, v.EntityDescription, appendString)
+	b = append(b, `,"inboundChannelToolName":`...)
+	b = appendOpt(b, v.InboundChannelToolName, appendString)
+	b = append(b, `,"inboundChannelType":`...)
+	b = appendOpt(b, v.InboundChannelType, appendString)
 	return append(b, '}')
 }
 
@@ -122,6 +134,15 @@ func (v *AuditLogSearchQueryResult) AppendJSON(b []byte) []byte {
 	b = v.Page.AppendJSON(b)
 	b = append(b, `,"items":`...)
 	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AuthenticationConfigurationResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"canLogout":`...)
+	b = appendBool(b, v.CanLogout)
+	b = append(b, `,"isLoginDelegated":`...)
+	b = appendBool(b, v.IsLoginDelegated)
 	return append(b, '}')
 }
 
@@ -258,6 +279,8 @@ func (v *BrokerInfo) AppendJSON(b []byte) []byte {
 	b = appendObjects(b, v.Partitions)
 	b = append(b, `,"version":`...)
 	b = appendString(b, v.Version)
+	b = append(b, `,"brokerId":`...)
+	b = appendString(b, v.BrokerID)
 	return append(b, '}')
 }
 
@@ -287,6 +310,13 @@ func (v *CamundaUserResult) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *CloudConfigurationResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"stage":`...)
+	b = appendOpt(b, v.Stage, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *ClusterVariableResult) AppendJSON(b []byte) []byte {
 	b = append(b, `{"name":`...)
 	b = appendString(b, v.Name)
@@ -294,6 +324,10 @@ func (v *ClusterVariableResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.Scope)
 	b = append(b, `,"tenantId":`...)
 	b = appendOpt(b, v.TenantID, appendString)
+	b = append(b, `,"kind":`...)
+	b = appendString(b, v.Kind)
+	b = append(b, `,"metadata":`...)
+	b = appendJSONObject(b, v.Metadata)
 	b = append(b, `,"value":`...)
 	b = appendString(b, v.Value)
 	return append(b, '}')
@@ -316,10 +350,21 @@ func (v *ClusterVariableSearchResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.Scope)
 	b = append(b, `,"tenantId":`...)
 	b = appendOpt(b, v.TenantID, appendString)
+	b = append(b, `,"kind":`...)
+	b = appendString(b, v.Kind)
+	b = append(b, `,"metadata":`...)
+	b = appendJSONObject(b, v.Metadata)
 	b = append(b, `,"value":`...)
 	b = appendString(b, v.Value)
 	b = append(b, `,"isTruncated":`...)
 	b = appendBool(b, v.IsTruncated)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ComponentsConfigurationResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"active":`...)
+	b = appendList(b, v.Active, appendString)
 	return append(b, '}')
 }
 
@@ -351,6 +396,8 @@ func (v *CorrelatedMessageSubscriptionResult) AppendJSON(b []byte) []byte {
 	b = appendKey(b, v.SubscriptionKey)
 	b = append(b, `,"tenantId":`...)
 	b = appendString(b, v.TenantID)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
 	return append(b, '}')
 }
 
@@ -452,6 +499,8 @@ func (v *DecisionInstanceGetQueryResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.State)
 	b = append(b, `,"tenantId":`...)
 	b = appendString(b, v.TenantID)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
 	b = append(b, `,"evaluatedInputs":`...)
 	b = appendObjects(b, v.EvaluatedInputs)
 	b = append(b, `,"matchedRules":`...)
@@ -495,6 +544,8 @@ func (v *DecisionInstanceResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.State)
 	b = append(b, `,"tenantId":`...)
 	b = appendString(b, v.TenantID)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
 	return append(b, '}')
 }
 
@@ -543,6 +594,15 @@ func (v *DeleteResourceResponse) AppendJSON(b []byte) []byte {
 	} else {
 		b = v.BatchOperation.AppendJSON(b)
 	}
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *DeploymentConfigurationResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"isMultiTenancyEnabled":`...)
+	b = appendBool(b, v.IsMultiTenancyEnabled)
+	b = append(b, `,"maxRequestSize":`...)
+	b = appendInt(b, v.MaxRequestSize)
 	return append(b, '}')
 }
 
@@ -881,6 +941,8 @@ func (v *ExpressionEvaluationResult) AppendJSON(b []byte) []byte {
 	b = appendJSON(b, v.Result)
 	b = append(b, `,"warnings":`...)
 	b = appendObjects(b, v.Warnings)
+	b = append(b, `,"referencedSecrets":`...)
+	b = appendObjects(b, v.ReferencedSecrets)
 	return append(b, '}')
 }
 
@@ -888,6 +950,15 @@ func (v *ExpressionEvaluationResult) AppendJSON(b []byte) []byte {
 func (v *ExpressionEvaluationWarningItem) AppendJSON(b []byte) []byte {
 	b = append(b, `{"message":`...)
 	b = appendString(b, v.Message)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ExpressionSecretReferenceItem) AppendJSON(b []byte) []byte {
+	b = append(b, `{"storeId":`...)
+	b = appendString(b, v.StoreID)
+	b = append(b, `,"secretName":`...)
+	b = appendString(b, v.SecretName)
 	return append(b, '}')
 }
 
@@ -1187,6 +1258,10 @@ func (v *JobSearchResult) AppendJSON(b []byte) []byte {
 	b = appendOpt(b, v.CreationTime, appendTime)
 	b = append(b, `,"lastUpdateTime":`...)
 	b = appendOpt(b, v.LastUpdateTime, appendTime)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
+	b = append(b, `,"priority":`...)
+	b = appendInt(b, v.Priority)
 	return append(b, '}')
 }
 
@@ -1354,6 +1429,20 @@ func (v *MessageSubscriptionResult) AppendJSON(b []byte) []byte {
 	b = appendOpt(b, v.CorrelationKey, appendString)
 	b = append(b, `,"tenantId":`...)
 	b = appendString(b, v.TenantID)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
+	b = append(b, `,"inboundConnectorType":`...)
+	b = appendOpt(b, v.InboundConnectorType, appendString)
+	b = append(b, `,"messageSubscriptionType":`...)
+	b = appendString(b, v.MessageSubscriptionType)
+	b = append(b, `,"processDefinitionName":`...)
+	b = appendOpt(b, v.ProcessDefinitionName, appendString)
+	b = append(b, `,"processDefinitionVersion":`...)
+	b = appendOpt(b, v.ProcessDefinitionVersion, appendInt)
+	b = append(b, `,"toolName":`...)
+	b = appendOpt(b, v.ToolName, appendString)
+	b = append(b, `,"toolProperties":`...)
+	b = appendMap(b, v.ToolProperties, appendString)
 	return append(b, '}')
 }
 
@@ -1374,6 +1463,8 @@ func (v *Partition) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.Role)
 	b = append(b, `,"health":`...)
 	b = appendString(b, v.Health)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
 	return append(b, '}')
 }
 
@@ -1570,6 +1661,8 @@ func (v *ProcessInstanceResult) AppendJSON(b []byte) []byte {
 	b = appendList(b, v.Tags, appendString)
 	b = append(b, `,"businessId":`...)
 	b = appendOpt(b, v.BusinessID, appendString)
+	b = append(b, `,"suspendedDate":`...)
+	b = appendOpt(b, v.SuspendedDate, appendTime)
 	return append(b, '}')
 }
 
@@ -1759,6 +1852,14 @@ func (v *StatusMetric) AppendJSON(b []byte) []byte {
 func (v *SystemConfigurationResponse) AppendJSON(b []byte) []byte {
 	b = append(b, `{"jobMetrics":`...)
 	b = v.JobMetrics.AppendJSON(b)
+	b = append(b, `,"authentication":`...)
+	b = v.Authentication.AppendJSON(b)
+	b = append(b, `,"cloud":`...)
+	b = v.Cloud.AppendJSON(b)
+	b = append(b, `,"components":`...)
+	b = v.Components.AppendJSON(b)
+	b = append(b, `,"deployment":`...)
+	b = v.Deployment.AppendJSON(b)
 	return append(b, '}')
 }
 
@@ -1971,6 +2072,8 @@ func (v *UserTaskResult) AppendJSON(b []byte) []byte {
 	b = appendOpt(b, v.FormKey, appendKey)
 	b = append(b, `,"tags":`...)
 	b = appendList(b, v.Tags, appendString)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
 	return append(b, '}')
 }
 

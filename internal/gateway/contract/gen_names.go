@@ -249,6 +249,33 @@ var valuesOfBatchOperationType = []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTAN
 // Valid reports whether the contract defines the value.
 func (v BatchOperationType) Valid() bool { return isEnumValue(valuesOfBatchOperationType, string(v)) }
 
+// CloudStage: One of the values below.
+type CloudStage string
+
+const (
+	CloudStageDev  CloudStage = "dev"
+	CloudStageInt  CloudStage = "int"
+	CloudStageProd CloudStage = "prod"
+)
+
+var valuesOfCloudStage = []string{"dev", "int", "prod"}
+
+// Valid reports whether the contract defines the value.
+func (v CloudStage) Valid() bool { return isEnumValue(valuesOfCloudStage, string(v)) }
+
+// ClusterVariableKind: One of the values below.
+type ClusterVariableKind string
+
+const (
+	ClusterVariableKindJSON            ClusterVariableKind = "JSON"
+	ClusterVariableKindSecretReference ClusterVariableKind = "SECRET_REFERENCE"
+)
+
+var valuesOfClusterVariableKind = []string{"JSON", "SECRET_REFERENCE"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterVariableKind) Valid() bool { return isEnumValue(valuesOfClusterVariableKind, string(v)) }
+
 // ClusterVariableScope is the scope of a cluster variable: global or tenant.
 type ClusterVariableScope string
 
@@ -515,6 +542,21 @@ func (v MessageSubscriptionState) Valid() bool {
 	return isEnumValue(valuesOfMessageSubscriptionState, string(v))
 }
 
+// MessageSubscriptionType: One of the values below.
+type MessageSubscriptionType string
+
+const (
+	MessageSubscriptionTypeStartEvent   MessageSubscriptionType = "START_EVENT"
+	MessageSubscriptionTypeProcessEvent MessageSubscriptionType = "PROCESS_EVENT"
+)
+
+var valuesOfMessageSubscriptionType = []string{"START_EVENT", "PROCESS_EVENT"}
+
+// Valid reports whether the contract defines the value.
+func (v MessageSubscriptionType) Valid() bool {
+	return isEnumValue(valuesOfMessageSubscriptionType, string(v))
+}
+
 // OwnerType is the type of an authorization's owner.
 type OwnerType string
 
@@ -559,6 +601,23 @@ var valuesOfPartitionRole = []string{"leader", "follower", "inactive"}
 
 // Valid reports whether the contract defines the value.
 func (v PartitionRole) Valid() bool { return isEnumValue(valuesOfPartitionRole, string(v)) }
+
+// PartitionState: Added in API 8.10.
+type PartitionState string
+
+const (
+	PartitionStateUnknown    PartitionState = "unknown"
+	PartitionStateJoining    PartitionState = "joining"
+	PartitionStateActive     PartitionState = "active"
+	PartitionStateLeaving    PartitionState = "leaving"
+	PartitionStateRecovering PartitionState = "recovering"
+	PartitionStateLearner    PartitionState = "learner"
+)
+
+var valuesOfPartitionState = []string{"unknown", "joining", "active", "leaving", "recovering", "learner"}
+
+// Valid reports whether the contract defines the value.
+func (v PartitionState) Valid() bool { return isEnumValue(valuesOfPartitionState, string(v)) }
 
 // PermissionType is a permission on a resource.
 type PermissionType string
@@ -706,3 +765,17 @@ var valuesOfUserTaskState = []string{"CREATING", "CREATED", "ASSIGNING", "UPDATI
 
 // Valid reports whether the contract defines the value.
 func (v UserTaskState) Valid() bool { return isEnumValue(valuesOfUserTaskState, string(v)) }
+
+// WebappComponent: One of the values below.
+type WebappComponent string
+
+const (
+	WebappComponentOperate  WebappComponent = "operate"
+	WebappComponentTasklist WebappComponent = "tasklist"
+	WebappComponentAdmin    WebappComponent = "admin"
+)
+
+var valuesOfWebappComponent = []string{"operate", "tasklist", "admin"}
+
+// Valid reports whether the contract defines the value.
+func (v WebappComponent) Valid() bool { return isEnumValue(valuesOfWebappComponent, string(v)) }

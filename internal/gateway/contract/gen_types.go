@@ -29,6 +29,14 @@ type ActivatedJobResult struct {
 	Tags                 []string
 	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	JobLeaseToken Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always "default".
+	PhysicalTenantID string
+	// Added in API 8.10. Tutti does not support this yet; the value is always 0.
+	Priority int32
 }
 
 type AdHocSubProcessActivateActivitiesInstruction struct {
@@ -124,6 +132,10 @@ type AuditLogResult struct {
 	RelatedEntityKey  Opt[string]
 	RelatedEntityType Opt[AuditLogEntityType]
 	EntityDescription Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	InboundChannelToolName Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	InboundChannelType Opt[string]
 }
 
 type AuditLogSearchQueryRequest struct {
@@ -137,6 +149,12 @@ type AuditLogSearchQueryRequest struct {
 type AuditLogSearchQueryResult struct {
 	Page  SearchQueryPageResponse
 	Items []AuditLogResult
+}
+
+type AuthenticationConfigurationResponse struct {
+	// Whether the session can be ended here.
+	CanLogout        bool
+	IsLoginDelegated bool
 }
 
 type AuthorizationCreateResult struct {
@@ -312,6 +330,8 @@ type BrokerInfo struct {
 	Port       int32
 	Partitions []Partition
 	Version    string
+	// Added in API 8.10.
+	BrokerID string
 }
 
 type CamundaUserResult struct {
@@ -355,10 +375,18 @@ type ClockPinRequest struct {
 	Timestamp int64
 }
 
+type CloudConfigurationResponse struct {
+	Stage Opt[CloudStage]
+}
+
 type ClusterVariableResult struct {
 	Name     string
 	Scope    ClusterVariableScope
 	TenantID Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always JSON.
+	Kind ClusterVariableKind
+	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	Metadata JSON
 	// The value as JSON text.
 	Value string
 }
@@ -389,10 +417,18 @@ type ClusterVariableSearchResult struct {
 	Name     string
 	Scope    ClusterVariableScope
 	TenantID Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always JSON.
+	Kind ClusterVariableKind
+	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	Metadata JSON
 	// The value as JSON text, possibly truncated.
 	Value string
 	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated bool
+}
+
+type ComponentsConfigurationResponse struct {
+	Active []WebappComponent
 }
 
 type ConditionalEvaluationInstruction struct {
@@ -435,6 +471,8 @@ type CorrelatedMessageSubscriptionResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	SubscriptionKey        MessageSubscriptionKey
 	TenantID               string
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Opt[string]
 }
 
 type CorrelatedMessageSubscriptionSearchQuery struct {
@@ -595,8 +633,10 @@ type DecisionInstanceGetQueryResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	State                  DecisionInstanceState
 	TenantID               string
-	EvaluatedInputs        []EvaluatedDecisionInputItem
-	MatchedRules           []MatchedDecisionRuleItem
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID      Opt[string]
+	EvaluatedInputs []EvaluatedDecisionInputItem
+	MatchedRules    []MatchedDecisionRuleItem
 }
 
 type DecisionInstanceResult struct {
@@ -618,6 +658,8 @@ type DecisionInstanceResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	State                  DecisionInstanceState
 	TenantID               string
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Opt[string]
 }
 
 type DecisionInstanceSearchQuery struct {
@@ -674,6 +716,11 @@ type DeleteResourceRequest struct {
 type DeleteResourceResponse struct {
 	ResourceKey    ResourceKey
 	BatchOperation *BatchOperationCreatedResult
+}
+
+type DeploymentConfigurationResponse struct {
+	IsMultiTenancyEnabled bool
+	MaxRequestSize        int64
 }
 
 type DeploymentDecisionRequirementsResult struct {
@@ -916,10 +963,18 @@ type ExpressionEvaluationResult struct {
 	Result     JSON
 	// The warnings of the evaluation.
 	Warnings []ExpressionEvaluationWarningItem
+	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	ReferencedSecrets []ExpressionSecretReferenceItem
 }
 
 type ExpressionEvaluationWarningItem struct {
 	Message string
+}
+
+type ExpressionSecretReferenceItem struct {
+	// The store that has the file.
+	StoreID    string
+	SecretName string
 }
 
 type FormResult struct {
@@ -1324,6 +1379,10 @@ type JobSearchResult struct {
 	Worker                 string
 	CreationTime           Opt[time.Time]
 	LastUpdateTime         Opt[time.Time]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always 0.
+	Priority int32
 }
 
 type JobTimeSeriesStatisticsFilter struct {
@@ -1536,6 +1595,20 @@ type MessageSubscriptionResult struct {
 	// The value that matches a message to a subscription.
 	CorrelationKey Opt[string]
 	TenantID       string
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	InboundConnectorType Opt[string]
+	// Added in API 8.10.
+	MessageSubscriptionType MessageSubscriptionType
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	ProcessDefinitionName Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	ProcessDefinitionVersion Opt[int32]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	ToolName Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	ToolProperties map[string]string
 }
 
 type MessageSubscriptionSearchQuery struct {
@@ -1567,6 +1640,8 @@ type Partition struct {
 	PartitionID int32
 	Role        PartitionRole
 	Health      PartitionHealth
+	// Added in API 8.10.
+	State PartitionState
 }
 
 type ProcessDefinitionElementStatisticsQuery struct {
@@ -1966,6 +2041,8 @@ type ProcessInstanceResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	Tags                   []string
 	BusinessID             Opt[string]
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	SuspendedDate Opt[time.Time]
 }
 
 type ProcessInstanceSearchQuery struct {
@@ -2151,6 +2228,14 @@ type StatusMetric struct {
 
 type SystemConfigurationResponse struct {
 	JobMetrics JobMetricsConfigurationResponse
+	// Added in API 8.10.
+	Authentication AuthenticationConfigurationResponse
+	// Added in API 8.10.
+	Cloud CloudConfigurationResponse
+	// Added in API 8.10.
+	Components ComponentsConfigurationResponse
+	// Added in API 8.10.
+	Deployment DeploymentConfigurationResponse
 }
 
 type TenantClientSearchQueryRequest struct {
@@ -2432,6 +2517,8 @@ type UserTaskResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	FormKey                Opt[FormKey]
 	Tags                   []string
+	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	BusinessID Opt[string]
 }
 
 type UserTaskSearchQuery struct {

@@ -13,9 +13,19 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// identify returns the caller of a request from its credentials or, without credentials, from its session. A request
-// with neither is anonymous, which is not an error. The claims are set for token authentication.
-func (a *API) identify(r *http.Request) (principal identity.Principal, claims identity.Claims, problem *Problem) {
+// identify returns the caller of a request. With authentication off, credentials that cannot be verified make the
+// caller anonymous, because tools such as c8ctl send default credentials to every server.
+func (a *API) identify(r *http.Request) (identity.Principal, identity.Claims, *Problem) {
+	principal, claims, problem := a.verifyCaller(r)
+	if problem != nil && !a.options.Protected {
+		return identity.Principal{}, nil, nil
+	}
+	return principal, claims, problem
+}
+
+// verifyCaller returns the caller of a request from its credentials or, without credentials, from its session. A
+// request with neither is anonymous, which is not an error. The claims are set for token authentication.
+func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claims identity.Claims, problem *Problem) {
 	if part, ok := r.Context().Value(internalClientKey{}).(identity.Principal); ok {
 		return part, nil, nil
 	}
@@ -102,9 +112,6 @@ func (a *API) principalFromSession(ctx context.Context) (principal identity.Prin
 		return a.principalFromClaims(s.Claims(), true)
 	}
 	if user := a.cluster.Directory().User(s.Username); user == nil || !bytes.Equal(user.Password, s.Password) {
-		if !a.options.Protected {
-			return principal, nil, nil
-		}
 		return principal, nil, a.unauthorized("the session has ended because the password was changed: log in again")
 	}
 	return identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: s.Username}}, nil, nil

@@ -107,6 +107,7 @@ func toClusterVariable(r *record.ClusterVariable) *contract.ClusterVariableResul
 		Name:     r.Name,
 		Value:    string(r.Value),
 		Scope:    scopeOf(r.TenantID),
+		Kind:     contract.ClusterVariableKindJSON,
 		TenantID: contract.NonZero(r.TenantID),
 	}
 }
@@ -117,6 +118,7 @@ func clusterVariableConverter(whole bool) func(*record.ClusterVariable) contract
 		out := contract.ClusterVariableSearchResult{
 			Name:     r.Name,
 			Scope:    scopeOf(r.TenantID),
+			Kind:     contract.ClusterVariableKindJSON,
 			TenantID: contract.NonZero(r.TenantID),
 		}
 		if whole {

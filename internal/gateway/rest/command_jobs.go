@@ -158,6 +158,7 @@ func fillActivatedJob(r *contract.ActivatedJobResult, j *engine.ActivatedJob) {
 		Deadline:                 j.Deadline,
 		Variables:                orEmptyObject(j.Variables),
 		TenantID:                 j.TenantID,
+		PhysicalTenantID:         "default",
 		JobKey:                   contract.JobKey(j.Key),
 		ProcessInstanceKey:       contract.ProcessInstanceKey(j.ProcessInstance),
 		ProcessDefinitionKey:     contract.ProcessDefinitionKey(j.DefinitionKey),

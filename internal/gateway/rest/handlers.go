@@ -34,6 +34,7 @@ type APIOptions struct {
 	Version         string
 	RequestTimeout  time.Duration // default 10 s
 	Expression      time.Duration // time limit for evaluating an expression; default 5 s
+	BodyLimit       int64         // reported in the system configuration; see Options.MaxBody
 	DeploymentLimit int64         // total bytes per deployment; default 16 MiB
 	Host            string        // reported in the topology
 	Port            int32

@@ -83,7 +83,11 @@ func (a *API) clusterTopology(nodes []cluster.NodeStatus) *contract.TopologyResp
 	partitions := a.cluster.Partitions()
 	t.PartitionsCount = int32(len(partitions))
 	for _, node := range nodes {
-		broker := contract.BrokerInfo{NodeID: node.Number, Version: Version(node.Version)}
+		broker := contract.BrokerInfo{
+			BrokerID: strconv.Itoa(int(node.Number)),
+			NodeID:   node.Number,
+			Version:  Version(node.Version),
+		}
 		broker.Host, broker.Port = apiAddress(node)
 		for _, p := range partitions {
 			role, health := contract.PartitionRoleFollower, contract.PartitionHealthHealthy
@@ -96,7 +100,12 @@ func (a *API) clusterTopology(nodes []cluster.NodeStatus) *contract.TopologyResp
 			if node.IsLocal && p.Err != nil {
 				health = contract.PartitionHealthUnhealthy
 			}
-			broker.Partitions = append(broker.Partitions, contract.Partition{PartitionID: p.Number, Role: role, Health: health})
+			broker.Partitions = append(broker.Partitions, contract.Partition{
+				PartitionID: p.Number,
+				Role:        role,
+				Health:      health,
+				State:       contract.PartitionStateActive,
+			})
 		}
 		t.Brokers = append(t.Brokers, broker)
 	}

@@ -79,6 +79,10 @@ func (s *Server) serveUnmatched(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) notFound(w http.ResponseWriter, r *http.Request) {
+	if problem := v1NotFound(r.URL.Path); problem != nil {
+		s.fail(w, r, problem)
+		return
+	}
 	s.fail(w, r, problemf(http.StatusNotFound, TitleNotFound,
 		"nothing is served at this path; the API is under %s and its operations are listed in %s/openapi.json", Base, Base))
 }

@@ -25,7 +25,12 @@ func (qh queryHandlers) registerMessages(h *contract.Handlers) {
 }
 
 func toMessageSubscription(r *record.MessageSubscription) contract.MessageSubscriptionResult {
+	kind := contract.MessageSubscriptionTypeProcessEvent
+	if r.ElementInstance == 0 {
+		kind = contract.MessageSubscriptionTypeStartEvent
+	}
 	return contract.MessageSubscriptionResult{
+		MessageSubscriptionType:  kind,
 		MessageSubscriptionKey:   contract.MessageSubscriptionKey(r.Key),
 		MessageSubscriptionState: contract.MessageSubscriptionState(r.State),
 		MessageName:              r.MessageName,

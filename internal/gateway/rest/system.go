@@ -40,14 +40,23 @@ func (a *API) registerSystem(h *contract.Handlers) {
 	h.GetSystemConfiguration = func(
 		context.Context, *contract.GetSystemConfigurationInput,
 	) (*contract.SystemConfigurationResponse, error) {
-		return &contract.SystemConfigurationResponse{JobMetrics: contract.JobMetricsConfigurationResponse{
-			Enabled:             true,
-			ExportInterval:      "PT1M",
-			MaxJobTypeLength:    projection.MaxJobType,
-			MaxWorkerNameLength: projection.MaxWorker,
-			MaxTenantIDLength:   31,
-			MaxUniqueKeys:       projection.MaxMetricRows,
-		}}, nil
+		return &contract.SystemConfigurationResponse{
+			Authentication: contract.AuthenticationConfigurationResponse{
+				CanLogout: a.options.Protected, IsLoginDelegated: a.options.Provider != nil,
+			},
+			Components: contract.ComponentsConfigurationResponse{Active: []contract.WebappComponent{}}, // Camunda's web apps
+			Deployment: contract.DeploymentConfigurationResponse{
+				IsMultiTenancyEnabled: a.options.Tenants, MaxRequestSize: cmp.Or(a.options.BodyLimit, defaultMaxBody),
+			},
+			JobMetrics: contract.JobMetricsConfigurationResponse{
+				Enabled:             true,
+				ExportInterval:      "PT1M",
+				MaxJobTypeLength:    projection.MaxJobType,
+				MaxWorkerNameLength: projection.MaxWorker,
+				MaxTenantIDLength:   31,
+				MaxUniqueKeys:       projection.MaxMetricRows,
+			},
+		}, nil
 	}
 }
 
@@ -68,7 +77,12 @@ func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*cont
 	if nodes := a.cluster.Nodes(ctx); nodes != nil {
 		return a.clusterTopology(nodes), nil
 	}
-	broker := contract.BrokerInfo{Host: a.options.Host, Port: a.options.Port, Version: Version(a.options.Version)}
+	broker := contract.BrokerInfo{
+		BrokerID: "0",
+		Host:     a.options.Host,
+		Port:     a.options.Port,
+		Version:  Version(a.options.Version),
+	}
 	for _, p := range a.cluster.Partitions() {
 		health := contract.PartitionHealthHealthy
 		if p.Err != nil {
@@ -78,6 +92,7 @@ func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*cont
 			PartitionID: p.Number,
 			Role:        contract.PartitionRoleLeader,
 			Health:      health,
+			State:       contract.PartitionStateActive,
 		})
 	}
 	return &contract.TopologyResponse{

@@ -67,6 +67,15 @@ def main(client: sdk.CamundaClient, model: str) -> None:
     client.cancel_process_instance(keys[0], data=None)  # this version of the client cannot leave it out
     assert client.get_process_instance(keys[0]).state == "TERMINATED"
     step("filters, pages and a cancellation")
+
+    assert client.get_system_configuration().job_metrics.enabled
+    assert client.evaluate_expression(data=sdk.ExpressionEvaluationRequest(expression="=1 + 2")).result == 3
+    assert client.search_jobs().items and client.search_audit_logs().items
+    assert client.search_message_subscriptions().items and client.search_correlated_message_subscriptions().items
+    variable = sdk.CreateClusterVariableRequest.from_dict({"name": "limits", "value": {"max": 5}})
+    assert client.create_global_cluster_variable(data=variable).value == '{"max":5}'
+    assert [v.name for v in client.search_cluster_variables().items] == ["limits"]
+    step("responses that have more required fields in 8.10")
     print("all steps passed")
 
 
