@@ -215,16 +215,17 @@ func Open(o Options) (*Cluster, error) {
 	c.configureListeners()
 	host, port := splitAddress(o.Address)
 	c.api = rest.NewAPI(inner, rest.APIOptions{
-		Version:        o.Version,
-		Host:           host,
-		Port:           port,
-		RequestTimeout: o.RequestTimeout,
-		Expression:     o.ExpressionTimeout,
-		BodyLimit:      o.BodyLimit, DeploymentLimit: o.DeploymentLimit,
-		Protected: o.Protected,
-		Tenants:   o.Tenants,
-		Provider:  provider,
-		Logger:    o.Logger,
+		Version:         o.Version,
+		Host:            host,
+		Port:            port,
+		RequestTimeout:  o.RequestTimeout,
+		Expression:      o.ExpressionTimeout,
+		BodyLimit:       o.BodyLimit,
+		DeploymentLimit: o.DeploymentLimit,
+		Protected:       o.Protected,
+		Tenants:         o.Tenants,
+		Provider:        provider,
+		Logger:          o.Logger,
 	})
 	if err := c.buildHandler(); err != nil {
 		return nil, errors.Join(err, inner.Close(), c.unlock())

@@ -39,6 +39,8 @@ func TestProbes(t *testing.T) {
 		{"unhealthy component", Report{true, true, true, unhealthy}, "/actuator/health", 503, `"disk full"`},
 		{"starting", Report{false, false, true, nil}, "/actuator/health", 503, `"OUT_OF_SERVICE"`},
 		{"starting is not ready", Report{false, false, true, nil}, "/actuator/health/readiness", 503, `"OUT_OF_SERVICE"`},
+		{"starting has no status", Report{false, false, true, nil}, "/actuator/health/status", 503, `"OUT_OF_SERVICE"`},
+		{"status when ready", Report{true, true, true, nil}, "/actuator/health/status", 200, `"UP"`},
 		{"starting is alive", Report{false, false, true, nil}, "/actuator/health/liveness", 200, `"UP"`},
 		{"starting has not started", Report{false, false, true, nil}, "/actuator/health/startup", 503, `"OUT_OF_SERVICE"`},
 		{"stopping has started", Report{true, false, true, nil}, "/actuator/health/startup", 200, `"UP"`},

@@ -69,7 +69,7 @@ func registerHealthRoutes(mux *http.ServeMux, health Health) {
 		response := healthResponse{
 			Status:     report.status(),
 			Components: report.Components,
-			Groups:     []string{"liveness", "readiness", "startup"},
+			Groups:     []string{"liveness", "readiness", "startup", "status"},
 		}
 		writeJSON(w, httpStatus(response.Status), response)
 	})
@@ -77,6 +77,7 @@ func registerHealthRoutes(mux *http.ServeMux, health Health) {
 		"liveness":  func(r Report) bool { return r.Live },
 		"readiness": func(r Report) bool { return r.Ready },
 		"startup":   func(r Report) bool { return r.Started },
+		"status":    func(r Report) bool { return r.Ready }, // probed by the Compose files of the official SDKs
 	}
 	for name, isUp := range groups {
 		mux.HandleFunc("GET /actuator/health/"+name, func(w http.ResponseWriter, _ *http.Request) {
