@@ -12,6 +12,7 @@ type Pattern struct {
 	first      *set // possible first characters; nil if unknown
 }
 
+// opcode is the operation of an instruction of the backtracking machine.
 type opcode uint8
 
 const (
@@ -28,6 +29,7 @@ const (
 	opMatch
 )
 
+// instruction is one step of a compiled pattern. Its opcode determines which fields apply.
 type instruction struct {
 	op       opcode
 	assert   assertion
@@ -40,6 +42,7 @@ type instruction struct {
 	min, max int // lookbehind width in characters
 }
 
+// maxInstructions limits the size of a compiled pattern.
 const maxInstructions = 20_000
 
 // Compile parses and compiles a regular expression.
@@ -106,6 +109,7 @@ func firstSet(t *tree) *set {
 	return nil
 }
 
+// compiler translates a syntax tree into instructions.
 type compiler struct {
 	pattern *Pattern
 	code    []instruction
@@ -157,6 +161,7 @@ func (c *compiler) emit(t *tree) {
 	}
 }
 
+// emitAlternation emits code that tries the alternatives from left to right.
 func (c *compiler) emitAlternation(parts []*tree) {
 	var jumps []int
 	for i, p := range parts {

@@ -69,6 +69,7 @@ func (p *Pattern) Find(input string, from int, budget func(steps int)) []int {
 	return nil
 }
 
+// runeAt returns the character that starts at byte offset pos, and its size in bytes.
 func (m *machine) runeAt(pos int) (rune, int) {
 	if c := m.input[pos]; c < utf8.RuneSelf {
 		return rune(c), 1
@@ -85,6 +86,7 @@ func (m *machine) nextPos(pos int) int {
 	return pos + size
 }
 
+// runeBefore returns the character that ends at byte offset pos, and its size in bytes.
 func (m *machine) runeBefore(pos int) (rune, int) { return utf8.DecodeLastRuneInString(m.input[:pos]) }
 
 // run executes code from a position and returns the end of its match, or -1.
@@ -210,6 +212,7 @@ func (m *machine) runNested(code []instruction, pos int) int {
 	return end
 }
 
+// matchLookaround reports whether a lookahead or lookbehind instruction holds at pos.
 func (m *machine) matchLookaround(i *instruction, pos int) bool {
 	bottom := len(m.stack)
 	found := false
@@ -248,6 +251,7 @@ func (m *machine) endsAt(code []instruction, start, pos int) bool {
 	return end == pos
 }
 
+// matchBackref matches the text of an earlier group at pos. It returns the end offset and whether it matched.
 func (m *machine) matchBackref(i *instruction, pos int) (int, bool) {
 	if i.x > m.p.groups {
 		return pos, false // there is no such group, so it never matched
@@ -267,6 +271,7 @@ func (m *machine) matchBackref(i *instruction, pos int) (int, bool) {
 	return pos, true
 }
 
+// matchAssertion reports whether an anchor or word boundary holds at pos.
 func (m *machine) matchAssertion(a assertion, pos int) bool {
 	switch a {
 	case assertStart:
@@ -304,6 +309,7 @@ func (m *machine) lineBreakLength(pos int) int {
 	return size
 }
 
+// isAfterLineBreak reports whether pos follows a line break. The middle of \r\n does not count.
 func (m *machine) isAfterLineBreak(pos int) bool {
 	r, _ := m.runeBefore(pos)
 	return isLineBreak(r) && !(r == '\r' && m.input[pos] == '\n')

@@ -24,6 +24,7 @@ const (
 	maxRepeat = 1 << 30
 )
 
+// parser holds the state of the recursive descent parser for patterns.
 type parser struct {
 	src    string
 	pos    int
@@ -33,6 +34,7 @@ type parser struct {
 	depth  int
 }
 
+// syntaxError describes an invalid pattern.
 type syntaxError string
 
 func (e syntaxError) Error() string { return string(e) }
@@ -64,6 +66,7 @@ func parse(src string, flags Flags) (t *tree, p *parser, err error) {
 func (p *parser) hasFlag(f Flags) bool { return p.flags&f != 0 }
 func (p *parser) hasMore() bool        { return p.pos < len(p.src) }
 
+// peek returns the next character without consuming it, or -1 at the end.
 func (p *parser) peek() rune {
 	if !p.hasMore() {
 		return -1
@@ -72,6 +75,7 @@ func (p *parser) peek() rune {
 	return r
 }
 
+// next consumes and returns the next character. It fails at the end of the pattern.
 func (p *parser) next() rune {
 	if !p.hasMore() {
 		p.fail("unexpected end of pattern")
@@ -160,6 +164,7 @@ func (p *parser) quoted(t *tree) {
 	}
 }
 
+// literalNode returns a node that matches r, ignoring case if that flag is set.
 func (p *parser) literalNode(r rune) *tree {
 	return &tree{kind: kindSet, set: singleChar(r, p.hasFlag(FoldCase))}
 }
@@ -193,6 +198,7 @@ func (p *parser) quantifiers(t *tree) *tree {
 	}
 }
 
+// parseRepeatBounds parses the counts in {n}, {n,} or {n,m}.
 func (p *parser) parseRepeatBounds() (low, high int) {
 	low = p.parseRepeatCount()
 	high = low
@@ -211,6 +217,7 @@ func (p *parser) parseRepeatBounds() (low, high int) {
 	return low, high
 }
 
+// parseRepeatCount parses one decimal count of a repetition.
 func (p *parser) parseRepeatCount() int {
 	if !isDigit(p.peek()) {
 		p.fail("a repetition is written {n}, {n,} or {n,m}")
@@ -286,7 +293,6 @@ func (p *parser) property(negative bool) *set {
 		return complement(s)
 	}
 	return s
-	// propertySet returns the characters that \p{name} matches, or nil if the name is unknown.
 }
 
 // propertySet returns the set for \p{name}, or nil if the name is unknown.

@@ -33,6 +33,7 @@ func (p *parser) escape() *tree {
 	return p.literalNode(p.escapedChar())
 }
 
+// assertionEscapes maps the letters of escapes such as \A and \b to their assertions.
 var assertionEscapes = map[rune]assertion{
 	'A': assertStart, 'z': assertEnd, 'Z': assertLastLine, 'b': assertWord, 'B': assertNoWord, 'G': assertSearch,
 }
@@ -78,6 +79,7 @@ func (p *parser) groupName() string {
 	return name
 }
 
+// controlEscapes maps the letters of escapes such as \t to their control characters.
 var controlEscapes = map[rune]rune{'t': '\t', 'n': '\n', 'r': '\r', 'f': '\f', 'a': 7, 'e': 0x1B}
 
 // escapedChar reads an escape that stands for one character.
@@ -111,6 +113,7 @@ func (p *parser) escapedChar() rune {
 	return c
 }
 
+// parseHexEscape parses a character code with the given number of hex digits.
 func (p *parser) parseHexEscape(digits int) rune {
 	if p.pos+digits > len(p.src) {
 		p.fail("%d hex digits are expected", digits)
@@ -123,6 +126,7 @@ func (p *parser) parseHexEscape(digits int) rune {
 	return rune(n)
 }
 
+// parseOctalEscape parses a character code of up to three octal digits.
 func (p *parser) parseOctalEscape() rune {
 	n, digits := rune(0), 0
 	for digits < 3 && p.peek() >= '0' && p.peek() <= '7' && n*8+p.peek()-'0' <= 0o377 {
@@ -187,6 +191,7 @@ func (p *parser) requireBoundedWidth(t *tree) *tree {
 	return t
 }
 
+// flagLetters maps the letters of inline flags, as in (?im), to flags.
 var flagLetters = map[rune]Flags{
 	'i': FoldCase,
 	'm': MultiLine,

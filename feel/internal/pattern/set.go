@@ -10,6 +10,7 @@ type set struct {
 	has   func(r rune) bool
 }
 
+// newSet returns the set of characters for which has is true, with a bitmap for ASCII.
 func newSet(has func(r rune) bool) *set {
 	s := &set{has: has}
 	for r := rune(0); r < 128; r++ {
@@ -49,26 +50,36 @@ func union(a, b *set) *set {
 func intersection(a, b *set) *set {
 	return newSet(func(r rune) bool { return a.contains(r) && b.contains(r) })
 }
+
+// rangeTableSet returns the set of characters in a Unicode range table.
 func rangeTableSet(t *unicode.RangeTable) *set {
 	return newSet(func(r rune) bool { return unicode.Is(t, r) })
 }
 
 // isLetter reports whether r is an ASCII letter.
 func isLetter(r rune) bool { return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' }
-func isDigit(r rune) bool  { return r >= '0' && r <= '9' }
+
+// isDigit reports whether r is an ASCII digit.
+func isDigit(r rune) bool { return r >= '0' && r <= '9' }
 
 // isWord reports whether r matches \w: an ASCII letter, digit or underscore.
 func isWord(r rune) bool { return isLetter(r) || isDigit(r) || r == '_' }
+
+// isLineBreak reports whether r is a line terminator in Java's regular expressions.
 func isLineBreak(r rune) bool {
 	return r == '\n' || r == '\r' || r == 0x85 || r == 0x2028 || r == 0x2029
 }
+
+// isSpace reports whether r matches \s: ASCII white space.
 func isSpace(r rune) bool { return r == ' ' || r >= '\t' && r <= '\r' }
 
+// isHorizontalSpace reports whether r matches \h.
 func isHorizontalSpace(r rune) bool {
 	return r == ' ' || r == '\t' || r == 0xA0 || r == 0x1680 || r == 0x180E || r >= 0x2000 && r <= 0x200A || r == 0x202F ||
 		r == 0x205F || r == 0x3000
 }
 
+// isVerticalSpace reports whether r matches \v.
 func isVerticalSpace(r rune) bool {
 	return r >= '\n' && r <= '\r' || r == 0x85 || r == 0x2028 || r == 0x2029
 }
@@ -100,6 +111,7 @@ func shorthand(c rune) (*set, bool) {
 	return nil, false
 }
 
+// isPunct reports whether r is ASCII punctuation.
 func isPunct(r rune) bool {
 	return r >= '!' && r <= '/' || r >= ':' && r <= '@' || r >= '[' && r <= '`' || r >= '{' && r <= '~'
 }
