@@ -96,9 +96,9 @@ func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message) 
 	return n.Instance.Key
 }
 
-// releaseStartLock releases the correlation key of an ended instance. The oldest buffered message that was blocked by
-// it then starts the latest version of the process.
-func releaseStartLock(tx *Tx, p *state.Process, ended *Model) {
+// ReleaseStartLock releases the correlation key of an instance that ends or migrates to another process. The oldest
+// buffered message that was blocked by it then starts the latest version of the process.
+func ReleaseStartLock(tx *Tx, p *state.Process, ended *Model) {
 	tx.State.Messages.UnlockStart(p.Tenant, p.ProcessID, p.CorrelationKey)
 	model := tx.Definitions.ReadableModel(tx.Definitions.latestKey(p.Tenant, p.ProcessID))
 	if model == nil {

@@ -55,8 +55,8 @@ func (m *plan) releaseSource() {
 func (m *plan) moveProcess() {
 	tx := m.tx
 	p := tx.Instances.Process(m.root.Instance.Key)
-	if p.CorrelationKey != "" {
-		tx.State.Messages.UnlockStart(p.Tenant, p.ProcessID, p.CorrelationKey)
+	if p.CorrelationKey != "" && p.ProcessID != m.to.Definition.ID {
+		engine.ReleaseStartLock(tx, p, m.from)
 		tx.State.Messages.LockStart(p.Tenant, m.to.Definition.ID, p.CorrelationKey, p.Key)
 	}
 	if p.BusinessID != "" && p.Parent == 0 {

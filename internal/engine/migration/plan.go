@@ -114,8 +114,26 @@ func (m *plan) addProblem(format string, args ...any) {
 	}
 }
 
-// rejection returns a rejection that lists the problems, or nil if there are none.
+// checkUniqueness adds a problem if another instance of the target process holds this instance's message start lock or
+// unique business id.
+func (m *plan) checkUniqueness() {
+	p, target := m.tx.Instances.Process(m.root.Instance.Key), m.to.Definition.ID
+	if p.ProcessID == target {
+		return
+	}
+	if p.CorrelationKey != "" && m.tx.State.Messages.IsStartLocked(p.Tenant, target, p.CorrelationKey) {
+		m.addProblem("Process '%s' already has an active instance that a message with the correlation key '%s' started.",
+			target, p.CorrelationKey)
+	}
+	if p.BusinessID != "" && p.Parent == 0 && m.tx.Options().UniqueBusinessIDs &&
+		m.tx.State.InstanceByBusinessID(p.Tenant, target, p.BusinessID) != 0 {
+		m.addProblem("Process '%s' already has an active instance with the business id '%s'.", target, p.BusinessID)
+	}
+}
+
+// rejection runs the final checks and returns a rejection that lists the problems, or nil if there are none.
 func (m *plan) rejection() *engine.Rejection {
+	m.checkUniqueness()
 	if len(m.problems) == 0 {
 		return nil
 	}
