@@ -368,6 +368,10 @@ func TestBatchOperationRejectsEmptyIn(t *testing.T) {
 		POST /batch-operations/search {"filter":{"state":{"$in":[]}}} -> 200 "totalItems":0
 		POST /process-instances/search {"filter":{"processInstanceKey":{"$in":[]}}} -> 200 "totalItems":2`)
 
+	absent := `{"name":"unset","value":{"$exists":false}}`
+	s.runScript(`POST /process-instances/search {"filter":{"variables":[` + absent + "," + absent +
+		`]}} -> 200 "totalItems":2`)
+
 	javaFilter := `{"filter":{"processInstanceKey":{"$eq":"` + selected + `","$in":[],"$notIn":[]}}}`
 	expectCounts(t, s.awaitBatchOperation(s.must("POST", "/process-instances/cancellation", javaFilter)), 1, 1, 0)
 	s.runScript("GET /process-instances/" + other + " -> 200 ACTIVE")
@@ -388,5 +392,26 @@ func TestItemSearchContinuesAfterDuplicatePage(t *testing.T) {
 		if s.batch != key || s.find == nil || s.Query.Page.After != "first" {
 			t.Errorf("after the %s page: got %+v, want operation %d, a finder and the first cursor", cursor, s, key)
 		}
+	}
+}
+
+func TestItemSearchExcludesLaterDecisionInstances(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deploy("rating.dmn")
+	evaluateAt := func(timestamp string) {
+		s.must("PUT", "/clock", `{"timestamp":`+timestamp+`}`)
+		s.must("POST", "/decision-definitions/evaluation", `{"decisionDefinitionId":"rate","variables":{"amount":3}}`)
+	}
+	batches := NewAPI(s.cluster, APIOptions{}).batches()
+	evaluateAt("5000")
+	newest, err := batches.newestItemTime(t.Context())
+	if newest != 5000 || err != nil {
+		t.Fatalf("newestItemTime = %d, %v, want 5000", newest, err)
+	}
+	before, _, _ := batches.findDecisionInstances(t.Context(), search.Query{}, 0)
+	evaluateAt("6000")
+	after, _, err := batches.findDecisionInstances(t.Context(), search.Query{}, newest)
+	if len(before) == 0 || len(after) != len(before) || err != nil {
+		t.Errorf("got %d items, %v, want the %d of the first evaluation", len(after), err, len(before))
 	}
 }

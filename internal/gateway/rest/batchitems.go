@@ -34,7 +34,7 @@ type itemSearch struct {
 	Query  search.Query
 	Who    identity.Principal
 	Tenant string `json:",omitempty"` // tenant that the request was restricted to
-	Newest int64  // Newest excludes process instances that started later, in Unix milliseconds. 0 means no bound.
+	Newest int64  // Newest excludes items that were created later, in Unix milliseconds. 0 means no bound.
 	Page   int32  // number of pages added so far
 	batch  int64
 	find   itemFinder
@@ -214,7 +214,7 @@ func (bh batchHandlers) addNextPage(ctx context.Context, s *itemSearch) error {
 	next.Page++
 	if next.Query.Page.After = end; end != "" {
 		if next.Newest == 0 {
-			next.Newest, err = bh.newestStart(ctx)
+			next.Newest, err = bh.newestItemTime(ctx)
 		}
 		if err == nil {
 			cmd.Cursor, err = json.Marshal(&next)
@@ -273,25 +273,37 @@ func (bh batchHandlers) instanceFinder(required ...search.Condition) itemFinder 
 	}
 }
 
-// newestStart returns the latest start time of any process instance. With a pinned clock it can be in the future.
-func (bh batchHandlers) newestStart(ctx context.Context) (int64, error) {
-	found, err := bh.api.unrestricted.ProcessInstances(ctx, search.Query{
-		Sort: []search.SortField{{Field: "startDate", Desc: true}},
-		Page: search.Page{Limit: 1},
-	})
+// newestItemTime returns the latest start of a process instance or evaluation of a decision, in Unix milliseconds. With
+// a pinned clock it can be in the future.
+func (bh batchHandlers) newestItemTime(ctx context.Context) (newest int64, err error) {
+	latest := func(field string) search.Query {
+		return search.Query{Sort: []search.SortField{{Field: field, Desc: true}}, Page: search.Page{Limit: 1}}
+	}
+	instances, err := bh.api.unrestricted.ProcessInstances(ctx, latest("startDate"))
 	if err != nil {
 		return 0, searchProblem(err)
 	}
-	if len(found.Items) == 0 {
-		return 0, nil
+	if len(instances.Items) > 0 {
+		newest = instances.Items[0].StartedAt
 	}
-	return found.Items[0].StartedAt, nil
+	decisions, err := bh.api.unrestricted.DecisionInstances(ctx, latest("evaluationDate"))
+	if err != nil {
+		return 0, searchProblem(err)
+	}
+	if len(decisions.Items) > 0 {
+		newest = max(newest, decisions.Items[0].EvaluatedAt)
+	}
+	return newest, nil
 }
 
 // findDecisionInstances is the item finder for decision instances.
 func (bh batchHandlers) findDecisionInstances(
-	ctx context.Context, q search.Query, _ int64,
+	ctx context.Context, q search.Query, newest int64,
 ) ([]batchop.Item, string, error) {
+	if newest != 0 {
+		q.Conditions = append(q.Conditions[:len(q.Conditions):len(q.Conditions)],
+			search.Condition{Field: "evaluationDate", Op: search.Lte, Values: []any{newest}})
+	}
 	return searchItemPage(ctx, bh.api, q, bh.api.view(ctx).DecisionInstances,
 		func(r *record.DecisionInstance) batchop.Item {
 			return batchop.Item{

@@ -36,7 +36,8 @@ func (v variablesOf) where(b *builder, conditions, all []Condition) error {
 		}
 	}
 	if slices.ContainsFunc(conditions, requiresAbsence) {
-		if len(conditions) > 1 { // a missing variable meets no other condition
+		// a missing variable meets no other condition
+		if _, others := splitConditions(conditions, requiresAbsence); len(others) > 0 {
 			b.WriteByte('0')
 			return nil
 		}
