@@ -112,7 +112,7 @@ func (r *request) header(name string) string {
 	return ""
 }
 
-// setBody encodes body according to the content type. A string is sent unchanged.
+// setBody encodes body according to the content type. A string is sent unchanged, except as multipart.
 func (r *request) setBody(body feel.Value, load documentLoader) (err error) {
 	if r.contentType = r.header("Content-Type"); r.contentType == "" {
 		r.contentType = "application/json"

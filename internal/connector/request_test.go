@@ -50,6 +50,9 @@ func TestRequestInputs(t *testing.T) {
 			"token = {{secrets.KEY}}\nkey = =\"<\" + token\nheaders = ={\"X-Key\": key + untrusted}",
 			"headers.XKey", "<k-4711{{secrets.KEY}} secrets.KEY",
 		},
+		"secret in overlapping targets": {
+			"token = {{secrets.KEY}}\nheaders = ={A: token}\nheaders.B = =token", "headers.A + headers.B", "k-4711k-4711",
+		},
 		"variable through a helper input": {
 			"token = {{secrets.KEY}}\nkey = =untrusted\nheaders = ={\"X-Key\": key}",
 			"headers.XKey", "{{secrets.KEY}} secrets.KEY",

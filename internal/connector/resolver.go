@@ -203,7 +203,10 @@ func (s markerSet) merge(given, marked feel.Value) (feel.Value, error) {
 	case feel.KindContext:
 		var out []feel.Entry
 		for key, value := range given.Entries() {
-			other, _ := marked.Get(key)
+			other, found := marked.Get(key)
+			if !found && marked.Kind() == feel.KindContext { // a later mapping adds this entry
+				other = value
+			}
 			if value, err = s.merge(value, other); err != nil {
 				return given, err
 			}

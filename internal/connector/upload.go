@@ -16,16 +16,22 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// maxUploadBytes limits the total size of the documents in one request body, which is held in memory.
-const maxUploadBytes = 16 << 20
+// Limits on the documents in one request body, which is held in memory.
+const (
+	maxUploadBytes     = 16 << 20
+	maxUploadDocuments = 100
+)
 
 // documentLoader returns the content of a document reference.
 type documentLoader func(reference feel.Value) ([]byte, error)
 
-// newDocumentLoader returns a loader for one request that enforces maxUploadBytes.
+// newDocumentLoader returns a loader for one request that enforces the limits.
 func newDocumentLoader(ctx context.Context, cluster *client.Client) documentLoader {
-	remaining := int64(maxUploadBytes)
+	remaining, count := int64(maxUploadBytes), 0
 	return func(reference feel.Value) ([]byte, error) {
+		if count++; count > maxUploadDocuments {
+			return nil, modelErrorf("the request body has more than %d documents: send several requests", maxUploadDocuments)
+		}
 		id := toString(entry(reference, "documentId"))
 		file, err := cluster.GetDocument(ctx, id, client.DocumentStore(toString(entry(reference, "storeId"))),
 			client.ContentHash(toString(entry(reference, "contentHash"))))

@@ -27,6 +27,7 @@ func TestDocumentUploads(t *testing.T) {
 	w.runRequest(asJSON+`{file: context put(scan, "contentHash", "guess")}`, variables).HasIncidentAt("request").
 		MessageContains("contentHash")
 	w.runRequest(asJSON+"for i in 1..17 return large", variables).HasIncidentAt("request").MessageContains("exceed 16 MiB")
+	w.runRequest(asJSON+"for i in 1..101 return scan", variables).HasIncidentAt("request").MessageContains("100 documents")
 
 	listParts := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		form, err := r.MultipartReader()
