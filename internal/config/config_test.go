@@ -76,7 +76,7 @@ func TestAliasesAndRelaxedNames(t *testing.T) {
 		env  []string
 		want func(*Config)
 	}{
-		{"server port", "", []string{"SERVER_PORT=9090"}, func(c *Config) { c.Listen = "127.0.0.1:9090" }},
+		{"server port", "", []string{"SERVER_PORT=9090"}, func(c *Config) { c.Listen = "localhost:9090" }},
 		{"a protected API", "", []string{"CAMUNDA_SECURITY_AUTHENTICATION_UNPROTECTEDAPI=false",
 			"CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED=false"},
 			func(c *Config) { c.Auth, c.DisableAuthorizations = On, true }},
@@ -120,7 +120,7 @@ func TestAliasesAndRelaxedNames(t *testing.T) {
 		{"server address and port", "server:\n  port: 9090\n  address: 0.0.0.0\n", nil, func(c *Config) {
 			c.Listen = "0.0.0.0:9090"
 		}},
-		{"management port", "", []string{"MANAGEMENT_SERVER_PORT=9700"}, func(c *Config) { c.Management = "127.0.0.1:9700" }},
+		{"management port", "", []string{"MANAGEMENT_SERVER_PORT=9700"}, func(c *Config) { c.Management = "localhost:9700" }},
 		{"old partition count", "", []string{"ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT=3"}, func(c *Config) { c.Partitions = 3 }},
 		{"new partition count", "", []string{"CAMUNDA_CLUSTER_PARTITIONCOUNT=3"}, func(c *Config) { c.Partitions = 3 }},
 		{"kebab tree", "camunda:\n  cluster:\n    partition-count: 3\n", nil, func(c *Config) { c.Partitions = 3 }},

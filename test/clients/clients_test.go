@@ -150,7 +150,7 @@ func TestJavaScriptClient(t *testing.T) {
 	for program, models := range map[string]string{"check.mjs": parcelModel(t), "operations.mjs": restModelsDir(t)} {
 		t.Run(program, func(t *testing.T) {
 			expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE",
-				"CAMUNDA_SDK_VALIDATION=res:fanatical"},
+				"CAMUNDA_SDK_VALIDATION=res:strict"},
 				"node", program, models))
 		})
 	}

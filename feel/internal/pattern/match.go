@@ -160,7 +160,8 @@ func (m *machine) enableMemoization() {
 	}
 }
 
-// backtrack restores slots up to the last alternative and returns that alternative.
+// backtrack pops the stack to the most recent alternative, restoring captures and loop marks, and returns where to
+// resume. ok is false if there is no alternative above bottom.
 func (m *machine) backtrack(bottom int) (pc, pos int, ok bool) {
 	for len(m.stack) > bottom {
 		c := m.stack[len(m.stack)-1]
@@ -177,7 +178,8 @@ func (m *machine) backtrack(bottom int) (pc, pos int, ok bool) {
 	return 0, 0, false
 }
 
-// dropAlternatives removes the alternatives above bottom but keeps the entries that restore slots.
+// dropAlternatives truncates the backtracking stack to bottom after a match. Inside a lookaround or atomic group it
+// keeps the entries that restore slots, because the enclosing pattern may still backtrack.
 func (m *machine) dropAlternatives(bottom int) {
 	kept := m.stack[:bottom]
 	if m.nesting > 0 {
@@ -204,7 +206,8 @@ func (m *machine) matchExtended(i *instruction, pos int) (int, bool) {
 	return pos, m.matchLookaround(i, pos) != i.negative
 }
 
-// runNested is like run for the code of a lookaround or atomic group.
+// runNested runs the code of a lookaround or atomic group one nesting level deeper. It returns the end offset of the
+// match, or -1.
 func (m *machine) runNested(code []instruction, pos int) int {
 	m.nesting++
 	end := m.run(code, pos)

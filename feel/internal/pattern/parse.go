@@ -10,7 +10,7 @@ import (
 // Flags change how a pattern is read.
 type Flags uint8
 
-// The flags, by the letters that stand for them in (?imsx).
+// Pattern flags. A pattern can also set them inline with the letters i, m, s, x and d, as in (?i).
 const (
 	FoldCase  Flags = 1 << iota // i: ASCII letters match in both cases
 	MultiLine                   // m: ^ and $ match at each line
