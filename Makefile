@@ -40,13 +40,16 @@ demo: build ## Run the example process
 
 .PHONY: test
 test: ## Run the unit and in-process tests of every package (needs only Go)
-	$(GO) test -timeout 20m ./...
+	$(GO) test -short -timeout 20m ./...
 	$(GO) -C tools test ./...
+
+# make test runs fewer random cases in these packages; make test-integration runs all of them.
+SHORTENED := ./client ./dmn ./internal/engine ./internal/readmodel/search
 
 .PHONY: test-integration
 test-integration: export PATH := $(CURDIR)/bin/seaweedfs/bin:$(CURDIR)/bin/azurite/node_modules/.bin:$(PATH)
 test-integration: test-servers ## Run the public clients, the built binary, multi-node and short crash tests (needs Node, Python, Java, Maven)
-	$(GO) test -tags integration -timeout 30m ./internal/cluster ./objectstore ./test/... ./internal/readmodel/search
+	$(GO) test -tags integration -timeout 30m ./internal/cluster ./objectstore ./test/... $(SHORTENED)
 	$(GO) -C tools test -tags integration -run TestInstallGuide ./release
 	@for program in node npm python3 java mvn weed azurite-blob; do \
 		command -v $$program >/dev/null || echo "SKIPPED: the tests that need $$program"; done

@@ -12,8 +12,11 @@ import (
 
 // TestReemitMatchesReadModel compares the records of active entities after each step of many simulations.
 func TestReemitMatchesReadModel(t *testing.T) {
-	compared := 0
-	for seed := uint64(1); seed <= 60 && !t.Failed(); seed++ {
+	compared, seeds := 0, uint64(60)
+	if testing.Short() {
+		seeds = 10
+	}
+	for seed := uint64(1); seed <= seeds && !t.Failed(); seed++ {
 		s := newSimulation(seed)
 		s.deploy()
 		for range 40 {

@@ -404,11 +404,11 @@ func TestItemSearchExcludesLaterDecisionInstances(t *testing.T) {
 	}
 	batches := NewAPI(s.cluster, APIOptions{}).batches()
 	evaluateAt("5000")
+	before, _, _ := batches.findDecisionInstances(t.Context(), search.Query{}, 0)
 	newest, err := batches.newestItemTime(t.Context())
 	if newest != 5000 || err != nil {
 		t.Fatalf("newestItemTime = %d, %v, want 5000", newest, err)
 	}
-	before, _, _ := batches.findDecisionInstances(t.Context(), search.Query{}, 0)
 	evaluateAt("6000")
 	after, _, err := batches.findDecisionInstances(t.Context(), search.Query{}, newest)
 	if len(before) == 0 || len(after) != len(before) || err != nil {
