@@ -72,9 +72,10 @@ def main(client: sdk.CamundaClient, model: str) -> None:
     assert client.get_system_configuration().job_metrics.enabled
     assert client.evaluate_expression(data=sdk.ExpressionEvaluationRequest(expression="=1 + 2")).result == 3
     assert client.search_jobs().items
-    if not version("camunda-orchestration-sdk").startswith("9."):  # version 9 cannot parse a null enum
-        assert client.search_audit_logs().items
-    assert client.search_message_subscriptions().items and client.search_correlated_message_subscriptions().items
+    # Version 9.0.1 cannot parse a null enum, and requires extensionProperties, which neither 8.9 nor 8.10 defines.
+    if not version("camunda-orchestration-sdk").startswith("9."):
+        assert client.search_audit_logs().items and client.search_message_subscriptions().items
+    assert client.search_correlated_message_subscriptions().items
     variable = sdk.CreateClusterVariableRequest.from_dict({"name": "limits", "value": {"max": 5}})
     assert client.create_global_cluster_variable(data=variable).value == '{"max":5}'
     assert [v.name for v in client.search_cluster_variables().items] == ["limits"]
