@@ -18,9 +18,6 @@ const (
 // Some returns an Opt that is set to value.
 func Some[T any](value T) Opt[T] { return Opt[T]{value: value, state: optSet} }
 
-// Null returns an explicit null.
-func Null[T any]() Opt[T] { return Opt[T]{state: optNull} }
-
 // NonZero returns Some(value), or an absent Opt for the zero value.
 func NonZero[T comparable](value T) Opt[T] {
 	var zero T
