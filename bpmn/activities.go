@@ -4,7 +4,7 @@ package bpmn
 type Job struct {
 	Type     Expression // a string
 	Retries  Expression // an integer; zero value means 3
-	Priority Expression // an integer; zero value means the default
+	Priority Expression // an integer; that of the process if the element has none; zero value means 0
 	Headers  []Header
 }
 
@@ -47,9 +47,12 @@ type Script struct {
 type CalledDecision struct {
 	ID             Expression
 	Binding        Binding
-	VersionTag     string
+	VersionTag     Expression
 	ResultVariable string
 }
+
+// MaxBusinessIDLength is the maximum number of characters in a business id.
+const MaxBusinessIDLength = 256
 
 // CalledElement references the process that a call activity starts.
 type CalledElement struct {
@@ -58,6 +61,8 @@ type CalledElement struct {
 	VersionTag         string
 	PropagateAllParent bool
 	PropagateAllChild  bool
+	// BusinessID is the business id of the child. If nil, the child inherits its parent's; if zero, it has none.
+	BusinessID *Expression
 }
 
 // LinkedResource references a deployed resource that is passed to a job worker.

@@ -3,6 +3,7 @@ package bpmn
 import (
 	"strconv"
 	"strings"
+	"unicode/utf8"
 )
 
 // defaultUserTaskJob is the type of the jobs of user tasks that are not native.
@@ -215,7 +216,8 @@ func (pb *processBuilder) readBusinessRuleTask(e *Element, n *node) {
 		ID:             pb.requiredExpression(d, "decisionId", d.attr("decisionId"), staticOrFEEL),
 		ResultVariable: pb.requiredVariableName(d, "resultVariable"),
 	}
-	e.Decision.Binding, e.Decision.VersionTag = pb.binding(d)
+	binding, tag := pb.binding(d)
+	e.Decision.Binding, e.Decision.VersionTag = binding, pb.expression(d, "versionTag", tag, staticOrFEEL)
 }
 
 func (pb *processBuilder) readCallActivity(e *Element, n *node) {
@@ -230,6 +232,13 @@ func (pb *processBuilder) readCallActivity(e *Element, n *node) {
 		PropagateAllChild:  boolAttr(c, "propagateAllChildVariables", true),
 	}
 	e.Called.Binding, e.Called.VersionTag = pb.binding(c)
+	if source, ok := c.lookupAttr("businessId"); ok {
+		id := pb.expression(c, "businessId", source, staticOrFEEL)
+		if length := utf8.RuneCountInString(id.Source); id.Static && length > MaxBusinessIDLength {
+			pb.addf(c, "businessId has %d characters; expected at most %d", length, MaxBusinessIDLength)
+		}
+		e.Called.BusinessID = &id
+	}
 }
 
 func (pb *processBuilder) readAdHoc(e *Element, n *node) {

@@ -43,6 +43,8 @@ type processBuilder struct {
 	p     *Process
 	nodes []*node // by Element.Index
 	flows []*node // by Flow.Index
+
+	defaultJobPriority Expression // declared on the process
 }
 
 // process builds and checks one executable process.
@@ -51,7 +53,7 @@ func (b *builder) process(n *node) *Process {
 		ID: n.attr("id"), Name: n.attr("name"),
 		byID: map[string]*Element{}, flowByID: map[string]*Flow{},
 	}
-	pb := &processBuilder{builder: b, root: n, p: p}
+	pb := &processBuilder{builder: b, root: n, p: p, defaultJobPriority: b.jobPriority(n)}
 	if p.ID == "" {
 		b.addf(n, "the process has no id")
 	}

@@ -158,12 +158,16 @@ func (d *dumper) writeImplementation(depth int, e *Element) {
 		d.writeLine(depth, "script %s into %s", s.Expr.Source, s.ResultVariable)
 	}
 	if c := e.Decision; c != nil {
-		d.writeLine(depth, "decision %s into %s%s", c.ID.Source, c.ResultVariable, bindingText(c.Binding, c.VersionTag))
+		d.writeLine(depth, "decision %s into %s%s", c.ID.Source, c.ResultVariable,
+			bindingText(c.Binding, c.VersionTag.Source))
 	}
 	if c := e.Called; c != nil {
 		d.writeLine(depth, "call %s, all variables in %t, out %t%s",
 			c.ProcessID.Source, c.PropagateAllParent, c.PropagateAllChild,
 			bindingText(c.Binding, c.VersionTag))
+		if c.BusinessID != nil {
+			d.writeLine(depth, "business id %q", c.BusinessID.Source)
+		}
 	}
 	if a := e.AdHoc; a != nil {
 		var ids []string

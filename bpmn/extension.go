@@ -2,6 +2,7 @@ package bpmn
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 )
 
@@ -65,21 +66,36 @@ func eachZeebeChild(n *node, name string, f func(c *node)) {
 }
 
 // job reads the task definition, headers and priority. It returns nil without zeebe:taskDefinition.
-func (b *builder) job(n *node) *Job {
+func (pb *processBuilder) job(n *node) *Job {
 	def := extension(n, "taskDefinition")
 	if def == nil {
 		return nil
 	}
 	j := &Job{
-		Type:    b.requiredExpression(def, "type", def.attr("type"), staticOrFEEL),
-		Retries: b.retries(def),
-		Headers: b.headers(n),
+		Type:     pb.requiredExpression(def, "type", def.attr("type"), staticOrFEEL),
+		Retries:  pb.retries(def),
+		Headers:  pb.headers(n),
+		Priority: pb.jobPriority(n),
 	}
-	if p := extension(n, "jobPriorityDefinition"); p != nil {
-		j.Priority = b.expression(p, "priority", p.attr("priority"), staticOrFEEL)
+	if j.Priority.IsZero() {
+		j.Priority = pb.defaultJobPriority
 	}
-	b.checkLength(def, "type", j.Type)
+	pb.checkLength(def, "type", j.Type)
 	return j
+}
+
+// jobPriority reads the job priority of a task or process: a 32-bit integer or an expression.
+func (b *builder) jobPriority(n *node) Expression {
+	def := extension(n, "jobPriorityDefinition")
+	if def == nil {
+		return Expression{}
+	}
+	x := b.expression(def, "priority", def.attr("priority"), staticOrFEEL)
+	if _, err := strconv.ParseInt(strings.TrimSpace(x.Source), 10, 32); x.Static && err != nil {
+		b.addf(def, "priority is '%s'; expected a whole number from -2147483648 to 2147483647 or an expression, "+
+			"which begins with '='", clip(x.Source))
+	}
+	return x
 }
 
 // retries reads the retries of a job or listener: a whole number or an expression.

@@ -12,7 +12,7 @@ var zeebeElements = map[string]struct{ parent, attributes string }{
 	"assignmentDefinition": {"", "assignee candidateGroups candidateUsers"},
 	"calledDecision":       {"", "decisionId resultVariable bindingType versionTag"},
 	"calledElement": {"", "processId propagateAllChildVariables propagateAllParentVariables " +
-		"bindingType versionTag"},
+		"bindingType versionTag businessId"},
 	"conditionalFilter":     {"", "variableNames variableEvents"},
 	"executionListeners":    {"", ""},
 	"executionListener":     {"executionListeners", "eventType type retries"},

@@ -78,10 +78,7 @@ func (jp *jobPoller) awaitJobs(
 		return jp.activateNow(ctx, caller, cmd)
 	}
 	began := time.Now()
-	var queues []engine.JobQueue
-	for _, t := range cmd.Tenants {
-		queues = append(queues, engine.JobQueue{Tenant: t, Type: cmd.Type})
-	}
+	queues := cmd.Queues()
 	timeout := time.NewTimer(time.Duration(cmd.Wait) * time.Millisecond)
 	defer timeout.Stop()
 	for {

@@ -198,7 +198,7 @@ func (p *pollRegistry) removeLocked(waiter *poll) {
 func (p *pollRegistry) wakeNext(cmd *engine.ActivateJobs) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, tenant := range cmd.Tenants {
-		p.wake(engine.JobQueue{Tenant: tenant, Type: cmd.Type}, p.lastTicket)
+	for _, q := range cmd.Queues() {
+		p.wake(q, p.lastTicket)
 	}
 }

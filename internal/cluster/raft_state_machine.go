@@ -101,6 +101,7 @@ func (n *batchMetadata) Fields(c *codec.Codec) {
 	codec.Slice(c, &n.AvailableJobs, func(c *codec.Codec, w *engine.JobQueue) {
 		c.String(&w.Tenant)
 		c.String(&w.Type)
+		c.Bool(&w.Leased)
 	})
 	c.Bool(&n.IdentityChanged)
 	c.Int64(&n.LastTicket)

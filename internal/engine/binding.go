@@ -61,11 +61,11 @@ func findDeployedVersion[T any](deployment int64, read func(int32) *T, identify 
 }
 
 // boundDecision returns the version of a decision that the business rule task n calls, or nil.
-func (ds *Definitions) boundDecision(n *Node, id string) *state.Decision {
+func (ds *Definitions) boundDecision(n *Node, id, tag string) *state.Decision {
 	tenant := n.Model.Definition.TenantID
 	switch n.Element.Decision.Binding {
 	case bpmn.BindingVersionTag:
-		return ds.tx.State.Deployments.DecisionByTag(tenant, id, n.Element.Decision.VersionTag)
+		return ds.tx.State.Deployments.DecisionByTag(tenant, id, tag)
 	case bpmn.BindingDeployment:
 		return ds.decisionOfDeployment(tenant, id, n.Model.Definition.DeploymentKey)
 	}

@@ -11,11 +11,13 @@ type CompleteJob struct {
 	Variables []byte
 	Task      *TaskResult  // result of a task listener job
 	AdHoc     *AdHocResult // result of an ad-hoc sub-process job
+
+	LeaseToken string // required if the job is leased
 }
 
 // Execute implements Command.
 func (c *CompleteJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
-	n, j, r := tx.Jobs.forCommand(c.Key, "completed")
+	n, j, r := tx.Jobs.forCommand(c.Key, c.LeaseToken, "completed")
 	if r == nil {
 		r = c.checkKind(j)
 	}
@@ -70,11 +72,13 @@ type FailJob struct {
 	Message   string
 	Backoff   int64 // milliseconds
 	Variables []byte
+
+	LeaseToken string // required if the job is leased
 }
 
 // Execute implements Command.
 func (c *FailJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
-	n, j, r := tx.Jobs.forCommand(c.Key, "failed")
+	n, j, r := tx.Jobs.forCommand(c.Key, c.LeaseToken, "failed")
 	if r != nil {
 		return nil, r
 	}
@@ -102,11 +106,14 @@ func (c *FailJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	return nil, nil
 }
 
-// UpdateJob changes a job's retries, its timeout, or both.
+// UpdateJob changes any of a job's retries, timeout and priority.
 type UpdateJob struct {
-	Key     int64
-	Retries *int32
-	Timeout *int64 // milliseconds from now
+	Key      int64
+	Retries  *int32
+	Timeout  *int64 // milliseconds from now
+	Priority *int32
+
+	LeaseToken string // optional; checked if given
 }
 
 // Execute implements Command.
@@ -116,19 +123,28 @@ func (c *UpdateJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, Reject(NotFound,
 			"Job %d cannot be updated: no such job is open. It does not exist, or was finished or canceled.", c.Key)
 	}
+	if c.LeaseToken != "" {
+		if r := checkLease(j, c.LeaseToken, "updated"); r != nil {
+			return nil, r
+		}
+	}
 	if c.Retries != nil && *c.Retries < 1 {
 		return nil, Reject(InvalidArgument, "Job %d needs a positive number of retries, but got %d.", c.Key, *c.Retries)
 	}
 	if c.Timeout != nil && !j.Activated {
 		return nil, Reject(InvalidArgument, "The timeout of job %d cannot be changed: no worker has activated it.", c.Key)
 	}
-	if c.Retries != nil {
-		j.State, j.Retries = jobRetriesUpdated, *c.Retries
+	if c.Priority != nil {
+		j.State = jobPriorityUpdated
+		tx.Jobs.setPriority(j, *c.Priority)
 	}
 	if c.Timeout != nil {
 		tx.State.RemoveDue(state.Due{At: j.Deadline, Kind: state.DueJob, Key: j.Key})
-		j.Deadline = tx.now + *c.Timeout
+		j.State, j.Deadline = jobTimeoutUpdated, tx.now+*c.Timeout
 		scheduleDue(tx, state.Due{At: j.Deadline, Kind: state.DueJob, Key: j.Key})
+	}
+	if c.Retries != nil {
+		j.State, j.Retries = jobRetriesUpdated, *c.Retries
 	}
 	j.UpdatedAt = tx.now
 	tx.State.PutJob(j)

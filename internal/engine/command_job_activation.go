@@ -2,7 +2,7 @@ package engine
 
 import (
 	"fmt"
-	"math"
+	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -20,13 +20,27 @@ type ActivateJobs struct {
 	Fetch   []string // variables to return; empty for all
 	Tenants []string
 	Wait    int64      // long-polling timeout in milliseconds, applied by the cluster and not by the engine
-	From    *JobCursor // position to resume from; nil starts at the oldest job
+	From    *JobCursor // position to resume from; nil starts at the first job
+
+	WithLease bool // issue a lease token for each job, and include jobs that were leased before
 }
 
-// JobCursor is a position in a partition's activatable jobs.
-type JobCursor struct {
-	Tenant int   // index into ActivateJobs.Tenants
-	Job    int64 // key of the first job not examined yet
+// JobCursor is the position of the first job that an activation has not examined yet.
+type JobCursor = state.JobPosition
+
+// Queues returns the distinct queues from which c activates jobs.
+func (c *ActivateJobs) Queues() (queues []JobQueue) {
+	tenants := c.Tenants
+	if len(tenants) > 1 {
+		tenants = slices.Compact(slices.Sorted(slices.Values(tenants)))
+	}
+	for _, tenant := range tenants {
+		queues = append(queues, JobQueue{Tenant: tenant, Type: c.Type})
+		if c.WithLease {
+			queues = append(queues, JobQueue{Tenant: tenant, Type: c.Type, Leased: true})
+		}
+	}
+	return queues
 }
 
 // ActivatedJob is a job with the data that its worker receives.
@@ -50,47 +64,39 @@ const (
 
 // Execute implements Command.
 func (c *ActivateJobs) Execute(tx *Tx, call Call) (any, *Rejection) {
+	if len(c.Tenants) == 0 {
+		withTenant := *c
+		withTenant.Tenants = []string{DefaultTenant}
+		return withTenant.Execute(tx, call)
+	}
+	queues := c.Queues()
+	readers := make([]jobQueueReader, len(queues))
+	for i, q := range queues {
+		readers[i] = tx.Jobs.readQueue(q, c.From, min(max(c.Max, 0)/len(c.Tenants), MaxChunk)+1)
+	}
 	out, forbidden := &Activated{}, 0
-	from := c.From
-	if from == nil {
-		from = &JobCursor{}
-	}
-	tenants := c.Tenants
-	if len(tenants) == 0 {
-		tenants = []string{DefaultTenant}
-	}
 	h := &activationBuilder{ActivateJobs: c, out: out}
-	for t := from.Tenant; t < len(tenants) && out.Next == nil; t++ {
-		w := JobQueue{tenants[t], c.Type}
-		begin := tx.engine.firstActivatable[w]
-		if t == from.Tenant {
-			begin = max(begin, from.Job)
+	for r := nextJobReader(readers); r != nil && len(out.Jobs) < c.Max && out.Next == nil; r = nextJobReader(readers) {
+		switch j := tx.State.Job(r.peek().Key); {
+		case j == nil:
+			r.consume()
+		case forbidden >= maxForbiddenJobs || h.oversizedBytes >= maxOversizedBytes:
+			out.Next = &JobCursor{Priority: j.Priority, Key: j.Key}
+		case !call.Caller.canWorkOn(j.DefinitionID):
+			r.skip()
+			forbidden++
+		case !h.add(tx, j):
+			out.Next = &JobCursor{Priority: j.Priority, Key: j.Key}
+		default:
+			r.consume()
 		}
-		oldest, left := int64(math.MaxInt64), int64(math.MaxInt64) // left: the oldest skipped job
-		tx.State.EachActivatable(w.Tenant, c.Type, begin, func(key int64) bool {
-			if oldest = key; len(out.Jobs) >= c.Max {
-				return false
-			}
-			j := tx.State.Job(key)
-			switch {
-			case forbidden >= maxForbiddenJobs || h.oversizedBytes >= maxOversizedBytes:
-				out.Next = &JobCursor{t, key}
-			case j == nil:
-			case !call.Caller.canWorkOn(j.DefinitionID):
-				left = min(left, key)
-				forbidden++
-			case !h.add(tx, j):
-				out.Next = &JobCursor{t, key}
-			default:
-				oldest = math.MaxInt64 // the job is no longer activatable
-			}
-			return out.Next == nil
-		})
-		if begin <= tx.engine.firstActivatable[w] { // a resumed scan has not seen the older jobs
-			tx.engine.setFirstActivatable(w, min(oldest, left))
-			if out.Next == nil && min(oldest, left) == math.MaxInt64 {
-				tx.Jobs.retractAnnouncement(w)
-			}
+	}
+	for i, q := range queues {
+		if readers[i].finish() {
+			tx.Jobs.retractAnnouncement(q)
+		}
+		if !c.WithLease {
+			tx.Jobs.countLeaseSkip(q)
 		}
 	}
 	return out, nil
@@ -143,7 +149,8 @@ type ReturnJobs struct{ Jobs []ActivatedJob } // all of one partition
 // Execute implements Command.
 func (c *ReturnJobs) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	for _, activated := range c.Jobs {
-		if j := tx.State.Job(activated.Key); j != nil && j.Activated && j.Deadline == activated.Deadline {
+		if j := tx.State.Job(activated.Key); j != nil && j.Activated && j.Deadline == activated.Deadline &&
+			j.LeaseToken == activated.LeaseToken {
 			tx.Jobs.unindex(j)
 			j.Activated = false
 			tx.State.PutJob(j)
@@ -153,16 +160,13 @@ func (c *ReturnJobs) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	return nil, nil
 }
 
-// setFirstActivatable records that no activatable job of a queue has a key below oldest.
-func (e *Engine) setFirstActivatable(w JobQueue, oldest int64) {
-	evictIfFull(e.firstActivatable)
-	e.firstActivatable[w] = oldest
-}
-
 // activate locks j for the worker of c.
 func (js *Jobs) activate(j *record.Job, c *ActivateJobs) {
 	js.tx.State.RemoveActivatable(j)
 	j.Activated, j.Worker, j.Deadline = true, c.Worker, js.tx.now+c.Timeout
+	if c.WithLease {
+		j.LeaseToken = js.newLeaseToken()
+	}
 	js.tx.out.Counts.Jobs[jobActivated]++
 	js.tx.State.PutJob(j)
 	scheduleDue(js.tx, state.Due{At: j.Deadline, Kind: state.DueJob, Key: j.Key})

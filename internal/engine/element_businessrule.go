@@ -24,12 +24,16 @@ func (t businessRuleTask) begin(tx *Tx, n *Node) (bool, *Failure) {
 	if f != nil {
 		return false, f
 	}
-	d := tx.Definitions.boundDecision(n, id)
+	tag, f := tx.Expressions.evaluateString(called.VersionTag, vars)
+	if f != nil {
+		return false, f
+	}
+	d := tx.Definitions.boundDecision(n, id, tag)
 	if d == nil {
 		return false, &Failure{Type: "CALLED_DECISION_ERROR", Message: fmt.Sprintf(
 			"Business rule task '%s' evaluates decision '%s'%s, but no such decision is deployed. "+
 				"Deploy it and resolve the incident.",
-			n.Element.ID, id, describeBinding(called.Binding, called.VersionTag))}
+			n.Element.ID, id, describeBinding(called.Binding, tag))}
 	}
 	e := evaluateDecision(tx, d, vars, n)
 	if e.Failure != "" {

@@ -52,7 +52,7 @@ type Engine struct {
 	clusterVariables map[string]feel.Value             // value of the "camunda" variable by tenant
 	directory        *identity.Directory               // nil until loaded
 	listeners        []*state.GlobalListener           // nil until loaded
-	firstActivatable map[JobQueue]int64                // lower bound of the keys of activatable jobs
+	jobRanges        map[JobQueue]jobRanges            // where activatable jobs may be
 	correlatedUpTo   map[state.CorrelationTarget]int64 // buffered messages up to this key are correlated
 	earliestDue      int64                             // lower bound of all due times
 	upstreams        upstreamCache                     // reachability sets of inclusive joins
@@ -93,7 +93,7 @@ func New(o Options, extensions Extensions) *Engine {
 		},
 		latestVersions:   map[string]int64{},
 		clusterVariables: map[string]feel.Value{},
-		firstActivatable: map[JobQueue]int64{},
+		jobRanges:        map[JobQueue]jobRanges{},
 		correlatedUpTo:   map[state.CorrelationTarget]int64{},
 		expensive:        map[any]int{},
 		joinCursors:      map[joinCursorKey]int64{},
@@ -122,7 +122,7 @@ func (e *Engine) ResetCaches() {
 	clear(e.latestVersions)
 	clear(e.clusterVariables)
 	e.directory, e.listeners = nil, nil
-	clear(e.firstActivatable)
+	clear(e.jobRanges)
 	clear(e.joinCursors)
 	clear(e.firstWaitingJoin)
 	clear(e.upstreams.sets)
@@ -139,7 +139,7 @@ type Reply struct {
 }
 
 // JobQueue identifies the activatable jobs of one tenant and job type.
-type JobQueue struct{ Tenant, Type string }
+type JobQueue = state.JobQueue
 
 // Outcome lists the side effects of a transaction. The partition performs them once the transaction is durable.
 type Outcome struct {

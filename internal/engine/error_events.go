@@ -13,11 +13,13 @@ type ThrowError struct {
 	Code      string
 	Message   string
 	Variables []byte
+
+	LeaseToken string // required if the job is leased
 }
 
 // Execute implements Command.
 func (c *ThrowError) Execute(tx *Tx, _ Call) (any, *Rejection) {
-	n, j, r := tx.Jobs.forCommand(c.Key, "ended with an error")
+	n, j, r := tx.Jobs.forCommand(c.Key, c.LeaseToken, "ended with an error")
 	if r != nil {
 		return nil, r
 	}

@@ -140,6 +140,16 @@ func (ex *Expressions) evaluateInt(e bpmn.Expression, vars feel.Variables, fallb
 	return n, nil
 }
 
+// evaluateInt32 is like evaluateInt for a result that must fit in 32 bits.
+func (ex *Expressions) evaluateInt32(e bpmn.Expression, vars feel.Variables, fallback int32) (int32, *Failure) {
+	n, f := ex.evaluateInt(e, vars, int64(fallback))
+	if n != int64(int32(n)) {
+		return 0, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
+			"The expression '%s' must return a whole number from -2147483648 to 2147483647, but returned %d.", e.Source, n)}
+	}
+	return int32(n), f
+}
+
 // evaluateBool evaluates an expression that must return a boolean.
 func (ex *Expressions) evaluateBool(e bpmn.Expression, vars feel.Variables) (bool, *Failure) {
 	r, f := ex.evaluate(e, vars)

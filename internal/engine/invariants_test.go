@@ -91,7 +91,7 @@ func takeSnapshot(p *testPartition) *stateSnapshot {
 		if e.Table == "stopped" {
 			s.stopped[e.Number(0)] = true
 		}
-		if e.Table == "activatable" {
+		if e.Table == "activatable" || e.Table == "activatable-leased" {
 			s.activatable[state.Entry{Key: e.Key[len(e.Key)-8:]}.Number(0)] = true
 		}
 	})

@@ -17,7 +17,7 @@ type Jobs struct {
 // announce records in the outcome that a job of j's type is activatable.
 func (js *Jobs) announce(j *record.Job) {
 	js.tx.engine.newJobs = true
-	w := JobQueue{j.TenantID, j.Type}
+	w := state.QueueOf(j)
 	if !js.announced[w] {
 		js.announced[w] = true
 		js.tx.out.AvailableJobs = append(js.tx.out.AvailableJobs, w)
@@ -42,6 +42,9 @@ const (
 	jobTimedOut       = "TIMED_OUT"
 	jobCanceled       = "CANCELED"
 	jobRetriesUpdated = "RETRIES_UPDATED"
+
+	jobTimeoutUpdated  = "TIMEOUT_UPDATED"
+	jobPriorityUpdated = "PRIORITY_UPDATED"
 )
 
 // prepare evaluates a job definition and returns a job that is not stored yet.
@@ -55,11 +58,11 @@ func (js *Jobs) prepare(n *Node, def *bpmn.Job) (*record.Job, *Failure) {
 		return nil, &Failure{Type: ExtractValueError, Message: "The job type of '" + n.Element.ID +
 			"' must not be empty, but the expression '" + def.Type.Source + "' returned an empty string."}
 	}
-	retries, f := js.tx.Expressions.evaluateInt(def.Retries, vars, 3)
+	retries, f := js.tx.Expressions.evaluateInt32(def.Retries, vars, 3)
 	if f != nil {
 		return nil, f
 	}
-	priority, f := js.tx.Expressions.evaluateInt(def.Priority, vars, 0)
+	priority, f := js.tx.Expressions.evaluateInt32(def.Priority, vars, 0)
 	if f != nil {
 		return nil, f
 	}
@@ -69,8 +72,8 @@ func (js *Jobs) prepare(n *Node, def *bpmn.Job) (*record.Job, *Failure) {
 		JobKind:           kindElementJob,
 		ListenerEvent:     "UNSPECIFIED",
 		State:             jobCreated,
-		Retries:           int32(retries),
-		Priority:          int32(priority),
+		Retries:           retries,
+		Priority:          priority,
 		CreatedAt:         js.tx.now,
 		UpdatedAt:         js.tx.now,
 		DefinitionKey:     n.Model.Definition.Key,
@@ -82,6 +85,7 @@ func (js *Jobs) prepare(n *Node, def *bpmn.Job) (*record.Job, *Failure) {
 		ElementID:         n.Element.ID,
 		TenantID:          p.Tenant,
 		Tags:              p.Tags,
+		BusinessID:        p.BusinessID,
 	}
 	for _, h := range def.Headers {
 		j.Headers = append(j.Headers, record.Header{Name: h.Key, Value: h.Value})
@@ -103,8 +107,9 @@ func (js *Jobs) create(n *Node, j *record.Job) {
 // makeActivatable adds j to the index from which workers activate jobs.
 func (js *Jobs) makeActivatable(j *record.Job) {
 	js.tx.State.AddActivatable(j)
-	if w := (JobQueue{j.TenantID, j.Type}); j.Key < js.tx.engine.firstActivatable[w] {
-		js.tx.engine.firstActivatable[w] = j.Key
+	q := state.QueueOf(j)
+	if ranges, ok := js.tx.engine.jobRanges[q]; ok {
+		js.tx.engine.jobRanges[q] = ranges.add(state.PositionOf(j))
 	}
 	js.announce(j)
 }
@@ -119,6 +124,17 @@ func (js *Jobs) unindex(j *record.Job) {
 	case !j.Withheld:
 		js.tx.State.RemoveActivatable(j)
 	}
+}
+
+// setPriority changes the priority of j and, if it is activatable, its position in its queue.
+func (js *Jobs) setPriority(j *record.Job, priority int32) {
+	if j.Activated || j.Withheld {
+		j.Priority = priority
+		return
+	}
+	js.tx.State.RemoveActivatable(j)
+	j.Priority = priority
+	js.makeActivatable(j)
 }
 
 // finish deletes the job of n and emits its final state.
@@ -146,7 +162,7 @@ func (js *Jobs) Cancel(n *Node) {
 }
 
 // forCommand returns a job that a worker may finish, with its element instance. verb is used in rejections.
-func (js *Jobs) forCommand(key int64, verb string) (*Node, *record.Job, *Rejection) {
+func (js *Jobs) forCommand(key int64, leaseToken, verb string) (*Node, *record.Job, *Rejection) {
 	j := js.tx.State.Job(key)
 	if j == nil {
 		return nil, nil, Reject(NotFound,
@@ -155,6 +171,9 @@ func (js *Jobs) forCommand(key int64, verb string) (*Node, *record.Job, *Rejecti
 	if j.Withheld {
 		return nil, nil, Reject(InvalidState,
 			"Job %d cannot be %s: it is in state '%s'. Expected a job that is activatable or activated.", key, verb, j.State)
+	}
+	if r := checkLease(j, leaseToken, verb); r != nil {
+		return nil, nil, r
 	}
 	open := js.tx.Instances.ForCommand
 	if verb == "completed" && j.JobKind == kindElementJob { // do not lose a worker's result to a migration

@@ -23,8 +23,9 @@ type Counts struct {
 
 // Metric labels for the indexes of the arrays in Counts.
 var (
-	ElementActions  = [...]string{"activated", "completed", "terminated"}
-	JobActions      = [...]string{"created", "activated", "completed", "failed", "error thrown", "timed out", "canceled"}
+	ElementActions = [...]string{"activated", "completed", "terminated"}
+	JobActions     = [...]string{"created", "activated", "completed", "failed", "error thrown", "timed out", "canceled",
+		"skipped"}
 	IncidentActions = [...]string{"created", "resolved"}
 )
 
@@ -32,7 +33,11 @@ var (
 var jobStates = [len(JobActions)]string{jobCreated, "", jobCompleted, jobFailed, jobErrorThrown, jobTimedOut,
 	jobCanceled}
 
-const jobActivated = 1 // index into JobActions
+// Indexes into JobActions.
+const (
+	jobActivated = 1
+	jobSkipped   = 7
+)
 
 const (
 	elementActivated = iota

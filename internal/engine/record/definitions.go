@@ -209,6 +209,7 @@ type DecisionInstance struct {
 	Result                string // JSON
 	Inputs                []DecisionInput
 	Rules                 []DecisionRule
+	BusinessID            string // of the process instance when this entity was created
 }
 
 // DecisionInput is one evaluated input; Value is JSON.
@@ -264,6 +265,7 @@ func (r *DecisionInstance) Fields(c *codec.Codec) {
 	c.String(&r.Result)
 	codec.Slice(c, &r.Inputs, func(c *codec.Codec, i *DecisionInput) { i.fields(c) })
 	codec.Slice(c, &r.Rules, func(c *codec.Codec, u *DecisionRule) { u.fields(c) })
+	c.String(&r.BusinessID)
 }
 
 // Deletion removes an entity from the read model.

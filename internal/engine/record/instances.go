@@ -191,6 +191,7 @@ type MessageSubscription struct {
 	CorrelationKey  string
 	UpdatedAt       int64
 	TenantID        string
+	BusinessID      string // of the process instance when this entity was created
 }
 
 // Kind implements Record.
@@ -213,6 +214,7 @@ func (r *MessageSubscription) Fields(c *codec.Codec) {
 	c.String(&r.CorrelationKey)
 	c.Int64(&r.UpdatedAt)
 	c.String(&r.TenantID)
+	c.String(&r.BusinessID)
 }
 
 // Correlation records that a message was correlated to a subscription.
@@ -231,6 +233,7 @@ type Correlation struct {
 	ElementInstance int64
 	ElementID       string
 	TenantID        string
+	BusinessID      string // of the process instance when this entity was created
 }
 
 // Kind implements Record.
@@ -255,4 +258,5 @@ func (r *Correlation) Fields(c *codec.Codec) {
 	c.Int64(&r.ElementInstance)
 	c.String(&r.ElementID)
 	c.String(&r.TenantID)
+	c.String(&r.BusinessID)
 }

@@ -18,7 +18,7 @@ type Job struct {
 	Type              string
 	JobKind           string // BPMN_ELEMENT, EXECUTION_LISTENER, TASK_LISTENER, AD_HOC_SUB_PROCESS
 	ListenerEvent     string // UNSPECIFIED, START, END, CREATING, …
-	State             string // CREATED, COMPLETED, FAILED, ERROR_THROWN, TIMED_OUT, CANCELED, RETRIES_UPDATED
+	State             string // CREATED, COMPLETED, FAILED, ERROR_THROWN, TIMED_OUT, CANCELED, RETRIES_UPDATED, …
 	Worker            string
 	Retries           int32
 	Priority          int32
@@ -41,11 +41,13 @@ type Job struct {
 	ElementID         string
 	TenantID          string
 	Tags              []string
-	ListenerIndex     int32 // position among the listeners of the event
-	Activated         bool  // locked by a worker
-	UserTaskKey       int64 // set for task listener jobs
-	FailedRetriesLeft bool  // it failed and has retries left
-	Withheld          bool  // not activatable because of a backoff, an incident or a stopped instance
+	ListenerIndex     int32  // position among the listeners of the event
+	Activated         bool   // locked by a worker
+	UserTaskKey       int64  // set for task listener jobs
+	FailedRetriesLeft bool   // it failed and has retries left
+	Withheld          bool   // not activatable because of a backoff, an incident or a stopped instance
+	LeaseToken        string // of the latest activation; empty if the job was never leased
+	BusinessID        string // of the process instance when this entity was created
 }
 
 // Kind implements Record.
@@ -88,4 +90,6 @@ func (r *Job) Fields(c *codec.Codec) {
 	c.Int64(&r.UserTaskKey)
 	c.Bool(&r.FailedRetriesLeft)
 	c.Bool(&r.Withheld)
+	c.String(&r.LeaseToken)
+	c.String(&r.BusinessID)
 }

@@ -29,6 +29,7 @@ type UserTask struct {
 	ElementID         string
 	TenantID          string
 	Tags              []string
+	BusinessID        string // of the process instance when this entity was created
 }
 
 // Kind implements Record.
@@ -64,4 +65,5 @@ func (r *UserTask) Fields(c *codec.Codec) {
 	c.String(&r.ElementID)
 	c.String(&r.TenantID)
 	c.Strings(&r.Tags)
+	c.String(&r.BusinessID)
 }

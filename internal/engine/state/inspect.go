@@ -36,6 +36,7 @@ var tableNames = map[table]string{
 	tableVariable:             "variable",
 	tableJob:                  "job",
 	tableActivatable:          "activatable",
+	tableActivatableLeased:    "activatable-leased",
 	tableDue:                  "due",
 	tableTimer:                "timer",
 	tableTimerByElement:       "timer-by-element",

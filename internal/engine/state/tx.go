@@ -88,6 +88,7 @@ const (
 	tableGlobalListener       table = 59
 	tableBatchSearch          table = 60
 	tableBusinessID           table = 61
+	tableActivatableLeased    table = 70
 )
 
 // Tx is a transaction on one partition's state. It must not be copied or used concurrently.
