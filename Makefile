@@ -87,6 +87,8 @@ generate: ## Regenerate code from api/
 	$(GO) -C tools run ./apigen/cmd/protocol ../api/gateway.proto ../internal/gateway/grpc/protocol
 
 .PHONY: lint
+# The cache stores absolute paths, so one that is shared with a deleted checkout reports false findings.
+lint: export GOLANGCI_LINT_CACHE ?= $(CURDIR)/bin/lint-cache
 lint: $(GOLANGCI_LINT) ## Run golangci-lint and check that generated code is up to date
 	$(GOLANGCI_LINT) run
 	cd tools && $(GOLANGCI_LINT) run
