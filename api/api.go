@@ -2,7 +2,9 @@
 // the server publishes it at /v2/openapi.json.
 //
 // Edit descriptions in prose.json, and error statuses that the upstream specification omits in error-statuses.json.
-// `make generate` merges both into openapi.json.
+// overrides.json is a JSON merge patch with the deliberate differences from that specification. It keeps the schema
+// names from which published client types are generated, keeps fields non-null that 8.9 clients require, and relaxes
+// id patterns that Tutti checks only when an entity is created. `make generate` merges all three into openapi.json.
 package api
 
 import _ "embed"

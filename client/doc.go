@@ -1,4 +1,4 @@
-// Package client is a Go client for the Orchestration Cluster REST API v2 of Tutti and Camunda 8.9. It depends only on
+// Package client is a Go client for the Orchestration Cluster REST API v2 of Tutti and Camunda 8.10. It depends only on
 // the standard library.
 //
 //	c, err := client.New() // reads the address and credentials from the environment

@@ -43,7 +43,7 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	for task, err := range c.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: review.ProcessInstanceKey}) {
+	for task, err := range c.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: client.Eq(review.ProcessInstanceKey)}) {
 		if err != nil {
 			log.Fatal(err)
 		}
@@ -176,7 +176,7 @@ func ExampleClient_AllUserTasks() {
 		Filter: client.UserTaskFilter{
 			State:              client.In(client.UserTaskCreated),
 			CandidateGroup:     client.Eq("sales"),
-			ProcessInstanceKey: started.ProcessInstanceKey,
+			ProcessInstanceKey: client.Eq(started.ProcessInstanceKey),
 		},
 		Sort: []client.Sort[client.UserTaskSortField]{client.Desc(client.UserTaskSortByCreationDate)},
 	}) {
@@ -198,7 +198,7 @@ func ExampleClient_CompleteUserTask() {
 		log.Fatal(err)
 	}
 	found, err := c.SearchUserTasks(ctx, client.UserTaskSearchQuery{
-		Filter: client.UserTaskFilter{ProcessInstanceKey: started.ProcessInstanceKey},
+		Filter: client.UserTaskFilter{ProcessInstanceKey: client.Eq(started.ProcessInstanceKey)},
 	})
 	if err != nil {
 		log.Fatal(err)

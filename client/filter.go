@@ -61,8 +61,13 @@ func (f Filter[T]) And(other Filter[T]) Filter[T] {
 // IsZero reports whether the filter has no conditions.
 func (f Filter[T]) IsZero() bool { return len(f.conditions) == 0 }
 
-// MarshalJSON writes the conditions as an object of operators.
+// MarshalJSON writes the conditions as an object of operators. A single equality is written as the plain value, which
+// servers before 8.10 require for some fields. Metadata filters have no plain form.
 func (f Filter[T]) MarshalJSON() ([]byte, error) {
+	_, isMetadata := any(f).(Filter[Value])
+	if !isMetadata && len(f.conditions) == 1 && f.conditions[0].operator == "$eq" {
+		return json.Marshal(f.conditions[0].value)
+	}
 	m := make(map[string]any, len(f.conditions))
 	for _, c := range f.conditions {
 		m[c.operator] = c.value

@@ -2,6 +2,57 @@
 
 package client
 
+// AgentDefinitionType is one of the values below; a newer server may return others.
+type AgentDefinitionType string
+
+const (
+	AgentDefinitionTypeAiAgentSubProcess AgentDefinitionType = "AI_AGENT_SUB_PROCESS"
+	AgentDefinitionTypeAiAgentTask       AgentDefinitionType = "AI_AGENT_TASK"
+	AgentDefinitionTypeExternalAgent     AgentDefinitionType = "EXTERNAL_AGENT"
+)
+
+// AgentInstanceHistoryCommitStatus is one of the values below; a newer server may return others.
+type AgentInstanceHistoryCommitStatus string
+
+const (
+	AgentInstanceHistoryCommitStatusCommitted AgentInstanceHistoryCommitStatus = "COMMITTED"
+	AgentInstanceHistoryCommitStatusPending   AgentInstanceHistoryCommitStatus = "PENDING"
+	AgentInstanceHistoryCommitStatusDiscarded AgentInstanceHistoryCommitStatus = "DISCARDED"
+)
+
+// AgentInstanceHistoryRole is one of the values below; a newer server may return others.
+type AgentInstanceHistoryRole string
+
+const (
+	AgentInstanceHistoryRoleUser          AgentInstanceHistoryRole = "USER"
+	AgentInstanceHistoryRoleAssistant     AgentInstanceHistoryRole = "ASSISTANT"
+	AgentInstanceHistoryRoleToolResult    AgentInstanceHistoryRole = "TOOL_RESULT"
+	AgentInstanceHistoryRoleConfiguration AgentInstanceHistoryRole = "CONFIGURATION"
+)
+
+// AgentInstanceStatus is one of the values below; a newer server may return others.
+type AgentInstanceStatus string
+
+const (
+	AgentInstanceStatusUnknown       AgentInstanceStatus = "UNKNOWN"
+	AgentInstanceStatusCompleted     AgentInstanceStatus = "COMPLETED"
+	AgentInstanceStatusIdle          AgentInstanceStatus = "IDLE"
+	AgentInstanceStatusInitializing  AgentInstanceStatus = "INITIALIZING"
+	AgentInstanceStatusThinking      AgentInstanceStatus = "THINKING"
+	AgentInstanceStatusToolCalling   AgentInstanceStatus = "TOOL_CALLING"
+	AgentInstanceStatusToolDiscovery AgentInstanceStatus = "TOOL_DISCOVERY"
+)
+
+// AgentInstanceUpdateStatus is one of the values below; a newer server may return others.
+type AgentInstanceUpdateStatus string
+
+const (
+	AgentInstanceUpdateStatusIdle          AgentInstanceUpdateStatus = "IDLE"
+	AgentInstanceUpdateStatusThinking      AgentInstanceUpdateStatus = "THINKING"
+	AgentInstanceUpdateStatusToolCalling   AgentInstanceUpdateStatus = "TOOL_CALLING"
+	AgentInstanceUpdateStatusToolDiscovery AgentInstanceUpdateStatus = "TOOL_DISCOVERY"
+)
+
 // AuditLogActorType is the actor type of an audit log entry.
 type AuditLogActorType string
 
@@ -70,6 +121,14 @@ const (
 	AuditLogResultSuccess AuditLogResultEnum = "SUCCESS"
 )
 
+// BackupType is one of the values below; a newer server may return others.
+type BackupType string
+
+const (
+	BackupTypeManualBackup    BackupType = "MANUAL_BACKUP"
+	BackupTypeScheduledBackup BackupType = "SCHEDULED_BACKUP"
+)
+
 // BatchOperationErrorType is one of the values below; a newer server may return others.
 type BatchOperationErrorType string
 
@@ -125,7 +184,19 @@ const (
 	BatchOperationTypeMigrateProcessInstance   BatchOperationType = "MIGRATE_PROCESS_INSTANCE"
 	BatchOperationTypeModifyProcessInstance    BatchOperationType = "MODIFY_PROCESS_INSTANCE"
 	BatchOperationTypeResolveIncident          BatchOperationType = "RESOLVE_INCIDENT"
+	BatchOperationTypeResumeProcessInstance    BatchOperationType = "RESUME_PROCESS_INSTANCE"
+	BatchOperationTypeSuspendProcessInstance   BatchOperationType = "SUSPEND_PROCESS_INSTANCE"
+	BatchOperationTypeUpdateJob                BatchOperationType = "UPDATE_JOB"
 	BatchOperationTypeUpdateVariable           BatchOperationType = "UPDATE_VARIABLE"
+)
+
+// CheckpointType is one of the values below; a newer server may return others.
+type CheckpointType string
+
+const (
+	CheckpointTypeMarker          CheckpointType = "MARKER"
+	CheckpointTypeScheduledBackup CheckpointType = "SCHEDULED_BACKUP"
+	CheckpointTypeManualBackup    CheckpointType = "MANUAL_BACKUP"
 )
 
 // CloudStage is one of the values below; a newer server may return others.
@@ -135,6 +206,107 @@ const (
 	CloudStageDev  CloudStage = "dev"
 	CloudStageInt  CloudStage = "int"
 	CloudStageProd CloudStage = "prod"
+)
+
+// ClusterBalanceState is one of the values below; a newer server may return others.
+type ClusterBalanceState string
+
+const (
+	ClusterBalanceBalanced   ClusterBalanceState = "BALANCED"
+	ClusterBalanceBalancing  ClusterBalanceState = "BALANCING"
+	ClusterBalanceUnbalanced ClusterBalanceState = "UNBALANCED"
+)
+
+// ClusterCompletedRebalanceResult is one of the values below; a newer server may return others.
+type ClusterCompletedRebalanceResult string
+
+const (
+	ClusterCompletedRebalanceResultCancelled ClusterCompletedRebalanceResult = "CANCELLED"
+	ClusterCompletedRebalanceResultCompleted ClusterCompletedRebalanceResult = "COMPLETED"
+	ClusterCompletedRebalanceResultFailed    ClusterCompletedRebalanceResult = "FAILED"
+)
+
+// ClusterHistoryBackupTenantState is one of the values below; a newer server may return others.
+type ClusterHistoryBackupTenantState string
+
+const (
+	ClusterHistoryBackupTenantInProgress   ClusterHistoryBackupTenantState = "IN_PROGRESS"
+	ClusterHistoryBackupTenantCompleted    ClusterHistoryBackupTenantState = "COMPLETED"
+	ClusterHistoryBackupTenantFailed       ClusterHistoryBackupTenantState = "FAILED"
+	ClusterHistoryBackupTenantIncomplete   ClusterHistoryBackupTenantState = "INCOMPLETE"
+	ClusterHistoryBackupTenantIncompatible ClusterHistoryBackupTenantState = "INCOMPATIBLE"
+	ClusterHistoryBackupTenantNotFound     ClusterHistoryBackupTenantState = "NOT_FOUND"
+)
+
+// ClusterRebalanceOperationPartitionProgress is one of the values below; a newer server may return others.
+type ClusterRebalanceOperationPartitionProgress string
+
+const (
+	ClusterRebalanceOperationPartitionProgressCompleted    ClusterRebalanceOperationPartitionProgress = "COMPLETED"
+	ClusterRebalanceOperationPartitionProgressPending      ClusterRebalanceOperationPartitionProgress = "PENDING"
+	ClusterRebalanceOperationPartitionProgressTransferring ClusterRebalanceOperationPartitionProgress = "TRANSFERRING"
+)
+
+// ClusterRebalanceOperationPartitionResult is one of the values below; a newer server may return others.
+type ClusterRebalanceOperationPartitionResult string
+
+const (
+	ClusterRebalanceOperationPartitionResultAlreadyLeader                 ClusterRebalanceOperationPartitionResult = "ALREADY_LEADER"
+	ClusterRebalanceOperationPartitionResultCancelled                     ClusterRebalanceOperationPartitionResult = "CANCELLED"
+	ClusterRebalanceOperationPartitionResultConfigurationChangeInProgress ClusterRebalanceOperationPartitionResult = "CONFIGURATION_CHANGE_IN_PROGRESS"
+	ClusterRebalanceOperationPartitionResultLagTooHigh                    ClusterRebalanceOperationPartitionResult = "LAG_TOO_HIGH"
+	ClusterRebalanceOperationPartitionResultLeaderChanged                 ClusterRebalanceOperationPartitionResult = "LEADER_CHANGED"
+	ClusterRebalanceOperationPartitionResultLeaderInitializing            ClusterRebalanceOperationPartitionResult = "LEADER_INITIALIZING"
+	ClusterRebalanceOperationPartitionResultNotCoordinator                ClusterRebalanceOperationPartitionResult = "NOT_COORDINATOR"
+	ClusterRebalanceOperationPartitionResultNotMember                     ClusterRebalanceOperationPartitionResult = "NOT_MEMBER"
+	ClusterRebalanceOperationPartitionResultNotReplicating                ClusterRebalanceOperationPartitionResult = "NOT_REPLICATING"
+	ClusterRebalanceOperationPartitionResultNoLeader                      ClusterRebalanceOperationPartitionResult = "NO_LEADER"
+	ClusterRebalanceOperationPartitionResultNoResponse                    ClusterRebalanceOperationPartitionResult = "NO_RESPONSE"
+	ClusterRebalanceOperationPartitionResultPauseFailed                   ClusterRebalanceOperationPartitionResult = "PAUSE_FAILED"
+	ClusterRebalanceOperationPartitionResultPhysicalTenantDisabled        ClusterRebalanceOperationPartitionResult = "PHYSICAL_TENANT_DISABLED"
+	ClusterRebalanceOperationPartitionResultPhysicalTenantRecovering      ClusterRebalanceOperationPartitionResult = "PHYSICAL_TENANT_RECOVERING"
+	ClusterRebalanceOperationPartitionResultReplicationTimedOut           ClusterRebalanceOperationPartitionResult = "REPLICATION_TIMED_OUT"
+	ClusterRebalanceOperationPartitionResultStaleConfiguration            ClusterRebalanceOperationPartitionResult = "STALE_CONFIGURATION"
+	ClusterRebalanceOperationPartitionResultTimeoutNowExhausted           ClusterRebalanceOperationPartitionResult = "TIMEOUT_NOW_EXHAUSTED"
+	ClusterRebalanceOperationPartitionResultTransferred                   ClusterRebalanceOperationPartitionResult = "TRANSFERRED"
+	ClusterRebalanceOperationPartitionResultTransferInProgress            ClusterRebalanceOperationPartitionResult = "TRANSFER_IN_PROGRESS"
+	ClusterRebalanceOperationPartitionResultUnreachable                   ClusterRebalanceOperationPartitionResult = "UNREACHABLE"
+)
+
+// ClusterRebalancePartitionState is one of the values below; a newer server may return others.
+type ClusterRebalancePartitionState string
+
+const (
+	ClusterRebalancePartitionBalanced     ClusterRebalancePartitionState = "BALANCED"
+	ClusterRebalancePartitionTransferring ClusterRebalancePartitionState = "TRANSFERRING"
+	ClusterRebalancePartitionUnbalanced   ClusterRebalancePartitionState = "UNBALANCED"
+)
+
+// ClusterRuntimeBackupTakeOutcome is one of the values below; a newer server may return others.
+type ClusterRuntimeBackupTakeOutcome string
+
+const (
+	ClusterRuntimeBackupTakeOutcomeTriggered ClusterRuntimeBackupTakeOutcome = "TRIGGERED"
+	ClusterRuntimeBackupTakeOutcomeFailed    ClusterRuntimeBackupTakeOutcome = "FAILED"
+	ClusterRuntimeBackupTakeOutcomeUnknown   ClusterRuntimeBackupTakeOutcome = "UNKNOWN"
+)
+
+// ClusterStatusStatus is one of the values below; a newer server may return others.
+type ClusterStatusStatus string
+
+const (
+	ClusterStatusStatusHealthy  ClusterStatusStatus = "HEALTHY"
+	ClusterStatusStatusDegraded ClusterStatusStatus = "DEGRADED"
+	ClusterStatusStatusDown     ClusterStatusStatus = "DOWN"
+)
+
+// ClusterUpgradeStatusStatus is one of the values below; a newer server may return others.
+type ClusterUpgradeStatusStatus string
+
+const (
+	ClusterUpgradeStatusStatusMigrated            ClusterUpgradeStatusStatus = "MIGRATED"
+	ClusterUpgradeStatusStatusMigrationInProgress ClusterUpgradeStatusStatus = "MIGRATION_IN_PROGRESS"
+	ClusterUpgradeStatusStatusUnknown             ClusterUpgradeStatusStatus = "UNKNOWN"
 )
 
 // ClusterVariableKind is one of the values below; a newer server may return others.
@@ -151,6 +323,14 @@ type ClusterVariableScope string
 const (
 	ClusterVariableScopeGlobal ClusterVariableScope = "GLOBAL"
 	ClusterVariableScopeTenant ClusterVariableScope = "TENANT"
+)
+
+// ConditionWaitStateDetailsEvents is one of the values below; a newer server may return others.
+type ConditionWaitStateDetailsEvents string
+
+const (
+	ConditionWaitStateDetailsEventsCreate ConditionWaitStateDetailsEvents = "create"
+	ConditionWaitStateDetailsEventsUpdate ConditionWaitStateDetailsEvents = "update"
 )
 
 // DecisionDefinitionType is the type of a decision's logic.
@@ -222,6 +402,16 @@ const (
 	ElementInstanceTypeUnknown                      ElementInstanceType = "UNKNOWN"
 )
 
+// ExportingStatusCode is one of the values below; a newer server may return others.
+type ExportingStatusCode string
+
+const (
+	ExportingStatusCodeExporting  ExportingStatusCode = "EXPORTING"
+	ExportingStatusCodePaused     ExportingStatusCode = "PAUSED"
+	ExportingStatusCodeSoftPaused ExportingStatusCode = "SOFT_PAUSED"
+	ExportingStatusCodeMixed      ExportingStatusCode = "MIXED"
+)
+
 // GlobalListenerSource is the origin of a global listener: configuration or API.
 type GlobalListenerSource string
 
@@ -242,6 +432,17 @@ const (
 	GlobalTaskListenerEventTypeCanceling  GlobalTaskListenerEventType = "canceling"
 )
 
+// HistoryBackupStateCode is one of the values below; a newer server may return others.
+type HistoryBackupStateCode string
+
+const (
+	HistoryBackupStateCodeInProgress   HistoryBackupStateCode = "IN_PROGRESS"
+	HistoryBackupStateCodeCompleted    HistoryBackupStateCode = "COMPLETED"
+	HistoryBackupStateCodeFailed       HistoryBackupStateCode = "FAILED"
+	HistoryBackupStateCodeIncomplete   HistoryBackupStateCode = "INCOMPLETE"
+	HistoryBackupStateCodeIncompatible HistoryBackupStateCode = "INCOMPATIBLE"
+)
+
 // IncidentErrorType is the error type of an incident.
 type IncidentErrorType string
 
@@ -258,6 +459,7 @@ const (
 	IncidentErrorTypeJobNoRetries               IncidentErrorType = "JOB_NO_RETRIES"
 	IncidentErrorTypeMessageSizeExceeded        IncidentErrorType = "MESSAGE_SIZE_EXCEEDED"
 	IncidentErrorTypeResourceNotFound           IncidentErrorType = "RESOURCE_NOT_FOUND"
+	IncidentErrorTypeSecretResolutionError      IncidentErrorType = "SECRET_RESOLUTION_ERROR"
 	IncidentErrorTypeTaskListenerNoRetries      IncidentErrorType = "TASK_LISTENER_NO_RETRIES"
 	IncidentErrorTypeUnhandledErrorEvent        IncidentErrorType = "UNHANDLED_ERROR_EVENT"
 	IncidentErrorTypeUnknown                    IncidentErrorType = "UNKNOWN"
@@ -290,6 +492,8 @@ type JobListenerEventType string
 
 const (
 	JobListenerEventTypeAssigning   JobListenerEventType = "ASSIGNING"
+	JobListenerEventTypeBeforeAll   JobListenerEventType = "BEFORE_ALL"
+	JobListenerEventTypeCancel      JobListenerEventType = "CANCEL"
 	JobListenerEventTypeCanceling   JobListenerEventType = "CANCELING"
 	JobListenerEventTypeCompleting  JobListenerEventType = "COMPLETING"
 	JobListenerEventTypeCreating    JobListenerEventType = "CREATING"
@@ -303,14 +507,16 @@ const (
 type JobState string
 
 const (
-	JobCanceled       JobState = "CANCELED"
-	JobCompleted      JobState = "COMPLETED"
-	JobCreated        JobState = "CREATED"
-	JobErrorThrown    JobState = "ERROR_THROWN"
-	JobFailed         JobState = "FAILED"
-	JobMigrated       JobState = "MIGRATED"
-	JobRetriesUpdated JobState = "RETRIES_UPDATED"
-	JobTimedOut       JobState = "TIMED_OUT"
+	JobCanceled        JobState = "CANCELED"
+	JobCompleted       JobState = "COMPLETED"
+	JobCreated         JobState = "CREATED"
+	JobErrorThrown     JobState = "ERROR_THROWN"
+	JobFailed          JobState = "FAILED"
+	JobMigrated        JobState = "MIGRATED"
+	JobPriorityUpdated JobState = "PRIORITY_UPDATED"
+	JobRetriesUpdated  JobState = "RETRIES_UPDATED"
+	JobTimeoutUpdated  JobState = "TIMEOUT_UPDATED"
+	JobTimedOut        JobState = "TIMED_OUT"
 )
 
 // MessageSubscriptionState is the state of a message subscription.
@@ -329,6 +535,14 @@ type MessageSubscriptionType string
 const (
 	MessageSubscriptionTypeStartEvent   MessageSubscriptionType = "START_EVENT"
 	MessageSubscriptionTypeProcessEvent MessageSubscriptionType = "PROCESS_EVENT"
+)
+
+// Mode is one of the values below; a newer server may return others.
+type Mode string
+
+const (
+	ModeProcessing Mode = "PROCESSING"
+	ModeRecovering Mode = "RECOVERING"
 )
 
 // OwnerType is the type of an authorization's owner.
@@ -361,7 +575,7 @@ const (
 	PartitionRoleInactive PartitionRole = "inactive"
 )
 
-// PartitionState: Added in API 8.10.
+// PartitionState is one of the values below; a newer server may return others.
 type PartitionState string
 
 const (
@@ -392,6 +606,8 @@ const (
 	PermissionTypeCreateBatchOperationMigrateProcessInstance   PermissionType = "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE"
 	PermissionTypeCreateBatchOperationModifyProcessInstance    PermissionType = "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE"
 	PermissionTypeCreateBatchOperationResolveIncident          PermissionType = "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT"
+	PermissionTypeCreateBatchOperationSuspendProcessInstance   PermissionType = "CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE"
+	PermissionTypeCreateBatchOperationUpdateJob                PermissionType = "CREATE_BATCH_OPERATION_UPDATE_JOB"
 	PermissionTypeCreateDecisionInstance                       PermissionType = "CREATE_DECISION_INSTANCE"
 	PermissionTypeCreateProcessInstance                        PermissionType = "CREATE_PROCESS_INSTANCE"
 	PermissionTypeCreateTaskListener                           PermissionType = "CREATE_TASK_LISTENER"
@@ -405,6 +621,7 @@ const (
 	PermissionTypeDeleteTaskListener                           PermissionType = "DELETE_TASK_LISTENER"
 	PermissionTypeEvaluate                                     PermissionType = "EVALUATE"
 	PermissionTypeModifyProcessInstance                        PermissionType = "MODIFY_PROCESS_INSTANCE"
+	PermissionTypePause                                        PermissionType = "PAUSE"
 	PermissionTypeRead                                         PermissionType = "READ"
 	PermissionTypeReadDecisionDefinition                       PermissionType = "READ_DECISION_DEFINITION"
 	PermissionTypeReadDecisionInstance                         PermissionType = "READ_DECISION_INSTANCE"
@@ -414,6 +631,9 @@ const (
 	PermissionTypeReadUsageMetric                              PermissionType = "READ_USAGE_METRIC"
 	PermissionTypeReadUserTask                                 PermissionType = "READ_USER_TASK"
 	PermissionTypeReadTaskListener                             PermissionType = "READ_TASK_LISTENER"
+	PermissionTypeRestore                                      PermissionType = "RESTORE"
+	PermissionTypeReveal                                       PermissionType = "REVEAL"
+	PermissionTypeSuspendProcessInstance                       PermissionType = "SUSPEND_PROCESS_INSTANCE"
 	PermissionTypeUpdate                                       PermissionType = "UPDATE"
 	PermissionTypeUpdateProcessInstance                        PermissionType = "UPDATE_PROCESS_INSTANCE"
 	PermissionTypeUpdateUserTask                               PermissionType = "UPDATE_USER_TASK"
@@ -424,8 +644,9 @@ const (
 type ProcessDefinitionState string
 
 const (
-	ProcessDefinitionActive  ProcessDefinitionState = "ACTIVE"
-	ProcessDefinitionDeleted ProcessDefinitionState = "DELETED"
+	ProcessDefinitionActive   ProcessDefinitionState = "ACTIVE"
+	ProcessDefinitionDraining ProcessDefinitionState = "DRAINING"
+	ProcessDefinitionDeleted  ProcessDefinitionState = "DELETED"
 )
 
 // ProcessInstanceState is the state of a process instance.
@@ -434,6 +655,7 @@ type ProcessInstanceState string
 const (
 	ProcessInstanceActive     ProcessInstanceState = "ACTIVE"
 	ProcessInstanceCompleted  ProcessInstanceState = "COMPLETED"
+	ProcessInstanceSuspended  ProcessInstanceState = "SUSPENDED"
 	ProcessInstanceTerminated ProcessInstanceState = "TERMINATED"
 )
 
@@ -443,12 +665,14 @@ type ResourceType string
 const (
 	ResourceTypeAuditLog                       ResourceType = "AUDIT_LOG"
 	ResourceTypeAuthorization                  ResourceType = "AUTHORIZATION"
+	ResourceTypeBackup                         ResourceType = "BACKUP"
 	ResourceTypeBatch                          ResourceType = "BATCH"
 	ResourceTypeClusterVariable                ResourceType = "CLUSTER_VARIABLE"
 	ResourceTypeComponent                      ResourceType = "COMPONENT"
 	ResourceTypeDecisionDefinition             ResourceType = "DECISION_DEFINITION"
 	ResourceTypeDecisionRequirementsDefinition ResourceType = "DECISION_REQUIREMENTS_DEFINITION"
 	ResourceTypeDocument                       ResourceType = "DOCUMENT"
+	ResourceTypeExporter                       ResourceType = "EXPORTER"
 	ResourceTypeExpression                     ResourceType = "EXPRESSION"
 	ResourceTypeGlobalListener                 ResourceType = "GLOBAL_LISTENER"
 	ResourceTypeGroup                          ResourceType = "GROUP"
@@ -457,10 +681,52 @@ const (
 	ResourceTypeProcessDefinition              ResourceType = "PROCESS_DEFINITION"
 	ResourceTypeResource                       ResourceType = "RESOURCE"
 	ResourceTypeRole                           ResourceType = "ROLE"
+	ResourceTypeSecret                         ResourceType = "SECRET"
 	ResourceTypeSystem                         ResourceType = "SYSTEM"
 	ResourceTypeTenant                         ResourceType = "TENANT"
 	ResourceTypeUser                           ResourceType = "USER"
 	ResourceTypeUserTask                       ResourceType = "USER_TASK"
+)
+
+// RestorePartitionStatusState is one of the values below; a newer server may return others.
+type RestorePartitionStatusState string
+
+const (
+	RestorePartitionStatusPending   RestorePartitionStatusState = "PENDING"
+	RestorePartitionStatusRestoring RestorePartitionStatusState = "RESTORING"
+	RestorePartitionStatusRestored  RestorePartitionStatusState = "RESTORED"
+)
+
+// RestoreStatusStatus is one of the values below; a newer server may return others.
+type RestoreStatusStatus string
+
+const (
+	RestoreStatusStatusInProgress RestoreStatusStatus = "IN_PROGRESS"
+	RestoreStatusStatusCompleted  RestoreStatusStatus = "COMPLETED"
+	RestoreStatusStatusFailed     RestoreStatusStatus = "FAILED"
+	RestoreStatusStatusCancelled  RestoreStatusStatus = "CANCELLED"
+)
+
+// SecretErrorCode is one of the values below; a newer server may return others.
+type SecretErrorCode string
+
+const (
+	SecretErrorCodeNotFound         SecretErrorCode = "NOT_FOUND"
+	SecretErrorCodeAccessDenied     SecretErrorCode = "ACCESS_DENIED"
+	SecretErrorCodeInvalidReference SecretErrorCode = "INVALID_REFERENCE"
+	SecretErrorCodeUnreadable       SecretErrorCode = "UNREADABLE"
+)
+
+// StateCode is one of the values below; a newer server may return others.
+type StateCode string
+
+const (
+	StateCodeDoesNotExist StateCode = "DOES_NOT_EXIST"
+	StateCodeInProgress   StateCode = "IN_PROGRESS"
+	StateCodeCompleted    StateCode = "COMPLETED"
+	StateCodeFailed       StateCode = "FAILED"
+	StateCodeIncomplete   StateCode = "INCOMPLETE"
+	StateCodeDeleted      StateCode = "DELETED"
 )
 
 // TenantFilterEnum indicates whether to use the tenants in the request or those assigned to the caller.
@@ -484,6 +750,51 @@ const (
 	UserTaskCanceling  UserTaskState = "CANCELING"
 	UserTaskCanceled   UserTaskState = "CANCELED"
 	UserTaskFailed     UserTaskState = "FAILED"
+)
+
+// WaitStateElementType is one of the values below; a newer server may return others.
+type WaitStateElementType string
+
+const (
+	WaitStateElementTypeAdHocSubProcess              WaitStateElementType = "AD_HOC_SUB_PROCESS"
+	WaitStateElementTypeAdHocSubProcessInnerInstance WaitStateElementType = "AD_HOC_SUB_PROCESS_INNER_INSTANCE"
+	WaitStateElementTypeBoundaryEvent                WaitStateElementType = "BOUNDARY_EVENT"
+	WaitStateElementTypeBusinessRuleTask             WaitStateElementType = "BUSINESS_RULE_TASK"
+	WaitStateElementTypeCallActivity                 WaitStateElementType = "CALL_ACTIVITY"
+	WaitStateElementTypeEndEvent                     WaitStateElementType = "END_EVENT"
+	WaitStateElementTypeEventBasedGateway            WaitStateElementType = "EVENT_BASED_GATEWAY"
+	WaitStateElementTypeEventSubProcess              WaitStateElementType = "EVENT_SUB_PROCESS"
+	WaitStateElementTypeExclusiveGateway             WaitStateElementType = "EXCLUSIVE_GATEWAY"
+	WaitStateElementTypeInclusiveGateway             WaitStateElementType = "INCLUSIVE_GATEWAY"
+	WaitStateElementTypeIntermediateCatchEvent       WaitStateElementType = "INTERMEDIATE_CATCH_EVENT"
+	WaitStateElementTypeIntermediateThrowEvent       WaitStateElementType = "INTERMEDIATE_THROW_EVENT"
+	WaitStateElementTypeManualTask                   WaitStateElementType = "MANUAL_TASK"
+	WaitStateElementTypeMultiInstanceBody            WaitStateElementType = "MULTI_INSTANCE_BODY"
+	WaitStateElementTypeParallelGateway              WaitStateElementType = "PARALLEL_GATEWAY"
+	WaitStateElementTypeProcess                      WaitStateElementType = "PROCESS"
+	WaitStateElementTypeReceiveTask                  WaitStateElementType = "RECEIVE_TASK"
+	WaitStateElementTypeScriptTask                   WaitStateElementType = "SCRIPT_TASK"
+	WaitStateElementTypeSendTask                     WaitStateElementType = "SEND_TASK"
+	WaitStateElementTypeSequenceFlow                 WaitStateElementType = "SEQUENCE_FLOW"
+	WaitStateElementTypeServiceTask                  WaitStateElementType = "SERVICE_TASK"
+	WaitStateElementTypeStartEvent                   WaitStateElementType = "START_EVENT"
+	WaitStateElementTypeSubProcess                   WaitStateElementType = "SUB_PROCESS"
+	WaitStateElementTypeTask                         WaitStateElementType = "TASK"
+	WaitStateElementTypeUnknown                      WaitStateElementType = "UNKNOWN"
+	WaitStateElementTypeUnspecified                  WaitStateElementType = "UNSPECIFIED"
+	WaitStateElementTypeUserTask                     WaitStateElementType = "USER_TASK"
+)
+
+// WaitStateType is one of the values below; a newer server may return others.
+type WaitStateType string
+
+const (
+	WaitStateTypeJob       WaitStateType = "JOB"
+	WaitStateTypeMessage   WaitStateType = "MESSAGE"
+	WaitStateTypeUserTask  WaitStateType = "USER_TASK"
+	WaitStateTypeTimer     WaitStateType = "TIMER"
+	WaitStateTypeSignal    WaitStateType = "SIGNAL"
+	WaitStateTypeCondition WaitStateType = "CONDITION"
 )
 
 // WebappComponent is one of the values below; a newer server may return others.

@@ -2,6 +2,141 @@
 
 package client
 
+// GetAgentDefinitionError is the error of [Client.GetAgentDefinition]. It has a predicate for each documented status.
+type GetAgentDefinitionError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetAgentDefinitionError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetAgentDefinitionError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetAgentDefinitionError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetAgentDefinitionError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetAgentDefinitionError) IsInternal() bool { return e.Status == 500 }
+
+// SearchAgentDefinitionsError is the error of [Client.SearchAgentDefinitions]. It has a predicate for each documented
+// status.
+type SearchAgentDefinitionsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchAgentDefinitionsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchAgentDefinitionsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SearchAgentDefinitionsError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchAgentDefinitionsError) IsInternal() bool { return e.Status == 500 }
+
+// CreateAgentInstanceError is the error of [Client.CreateAgentInstance]. It has a predicate for each documented status.
+type CreateAgentInstanceError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *CreateAgentInstanceError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *CreateAgentInstanceError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *CreateAgentInstanceError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *CreateAgentInstanceError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *CreateAgentInstanceError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *CreateAgentInstanceError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *CreateAgentInstanceError) IsUnavailable() bool { return e.Status == 503 }
+
+// GetAgentInstanceError is the error of [Client.GetAgentInstance]. It has a predicate for each documented status.
+type GetAgentInstanceError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetAgentInstanceError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetAgentInstanceError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetAgentInstanceError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetAgentInstanceError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetAgentInstanceError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetAgentInstanceError) IsUnavailable() bool { return e.Status == 503 }
+
+// UpdateAgentInstanceError is the error of [Client.UpdateAgentInstance]. It has a predicate for each documented status.
+type UpdateAgentInstanceError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *UpdateAgentInstanceError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *UpdateAgentInstanceError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *UpdateAgentInstanceError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *UpdateAgentInstanceError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *UpdateAgentInstanceError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *UpdateAgentInstanceError) IsInternal() bool { return e.Status == 500 }
+
+// SearchAgentInstancesError is the error of [Client.SearchAgentInstances]. It has a predicate for each documented
+// status.
+type SearchAgentInstancesError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchAgentInstancesError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchAgentInstancesError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SearchAgentInstancesError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchAgentInstancesError) IsInternal() bool { return e.Status == 500 }
+
+// SearchAgentInstanceHistoryError is the error of [Client.SearchAgentInstanceHistory]. It has a predicate for each
+// documented status.
+type SearchAgentInstanceHistoryError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchAgentInstanceHistoryError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchAgentInstanceHistoryError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SearchAgentInstanceHistoryError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *SearchAgentInstanceHistoryError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchAgentInstanceHistoryError) IsInternal() bool { return e.Status == 500 }
+
 // SearchAuditLogsError is the error of [Client.SearchAuditLogs]. It has a predicate for each documented status.
 type SearchAuditLogsError struct{ APIError }
 
@@ -46,6 +181,19 @@ func (e *GetAuthenticationError) IsForbidden() bool { return e.Status == 403 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *GetAuthenticationError) IsInternal() bool { return e.Status == 500 }
+
+// SearchOwnAuthorizationsError is the error of [Client.SearchOwnAuthorizations]. It has a predicate for each documented
+// status.
+type SearchOwnAuthorizationsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchOwnAuthorizationsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchOwnAuthorizationsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchOwnAuthorizationsError) IsInternal() bool { return e.Status == 500 }
 
 // CreateAuthorizationError is the error of [Client.CreateAuthorization]. It has a predicate for each documented status.
 type CreateAuthorizationError struct{ APIError }
@@ -146,6 +294,219 @@ func (e *DeleteAuthorizationError) IsInternal() bool { return e.Status == 500 }
 
 // IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
 func (e *DeleteAuthorizationError) IsUnavailable() bool { return e.Status == 503 }
+
+// TakeRuntimeBackupError is the error of [Client.TakeRuntimeBackup]. It has a predicate for each documented status.
+type TakeRuntimeBackupError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *TakeRuntimeBackupError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *TakeRuntimeBackupError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *TakeRuntimeBackupError) IsForbidden() bool { return e.Status == 403 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *TakeRuntimeBackupError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *TakeRuntimeBackupError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *TakeRuntimeBackupError) IsUnavailable() bool { return e.Status == 503 }
+
+// IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
+func (e *TakeRuntimeBackupError) IsTimeout() bool { return e.Status == 504 }
+
+// ListRuntimeBackupsError is the error of [Client.ListRuntimeBackups]. It has a predicate for each documented status.
+type ListRuntimeBackupsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ListRuntimeBackupsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ListRuntimeBackupsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ListRuntimeBackupsError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ListRuntimeBackupsError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ListRuntimeBackupsError) IsUnavailable() bool { return e.Status == 503 }
+
+// GetRuntimeBackupStateError is the error of [Client.GetRuntimeBackupState]. It has a predicate for each documented
+// status.
+type GetRuntimeBackupStateError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetRuntimeBackupStateError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetRuntimeBackupStateError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetRuntimeBackupStateError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetRuntimeBackupStateError) IsUnavailable() bool { return e.Status == 503 }
+
+// DeleteRuntimeBackupStateError is the error of [Client.DeleteRuntimeBackupState]. It has a predicate for each
+// documented status.
+type DeleteRuntimeBackupStateError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *DeleteRuntimeBackupStateError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *DeleteRuntimeBackupStateError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *DeleteRuntimeBackupStateError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *DeleteRuntimeBackupStateError) IsUnavailable() bool { return e.Status == 503 }
+
+// SyncRuntimeBackupStateError is the error of [Client.SyncRuntimeBackupState]. It has a predicate for each documented
+// status.
+type SyncRuntimeBackupStateError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SyncRuntimeBackupStateError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SyncRuntimeBackupStateError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SyncRuntimeBackupStateError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *SyncRuntimeBackupStateError) IsUnavailable() bool { return e.Status == 503 }
+
+// IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
+func (e *SyncRuntimeBackupStateError) IsTimeout() bool { return e.Status == 504 }
+
+// GetRuntimeBackupError is the error of [Client.GetRuntimeBackup]. It has a predicate for each documented status.
+type GetRuntimeBackupError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetRuntimeBackupError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetRuntimeBackupError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetRuntimeBackupError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetRuntimeBackupError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetRuntimeBackupError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetRuntimeBackupError) IsUnavailable() bool { return e.Status == 503 }
+
+// DeleteRuntimeBackupError is the error of [Client.DeleteRuntimeBackup]. It has a predicate for each documented status.
+type DeleteRuntimeBackupError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *DeleteRuntimeBackupError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *DeleteRuntimeBackupError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *DeleteRuntimeBackupError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *DeleteRuntimeBackupError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *DeleteRuntimeBackupError) IsUnavailable() bool { return e.Status == 503 }
+
+// TakeHistoryBackupError is the error of [Client.TakeHistoryBackup]. It has a predicate for each documented status.
+type TakeHistoryBackupError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *TakeHistoryBackupError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *TakeHistoryBackupError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *TakeHistoryBackupError) IsForbidden() bool { return e.Status == 403 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *TakeHistoryBackupError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *TakeHistoryBackupError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *TakeHistoryBackupError) IsUnavailable() bool { return e.Status == 503 }
+
+// ListHistoryBackupsError is the error of [Client.ListHistoryBackups]. It has a predicate for each documented status.
+type ListHistoryBackupsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ListHistoryBackupsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ListHistoryBackupsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ListHistoryBackupsError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ListHistoryBackupsError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ListHistoryBackupsError) IsUnavailable() bool { return e.Status == 503 }
+
+// GetHistoryBackupError is the error of [Client.GetHistoryBackup]. It has a predicate for each documented status.
+type GetHistoryBackupError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetHistoryBackupError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetHistoryBackupError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetHistoryBackupError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetHistoryBackupError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetHistoryBackupError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetHistoryBackupError) IsUnavailable() bool { return e.Status == 503 }
+
+// DeleteHistoryBackupError is the error of [Client.DeleteHistoryBackup]. It has a predicate for each documented status.
+type DeleteHistoryBackupError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *DeleteHistoryBackupError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *DeleteHistoryBackupError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *DeleteHistoryBackupError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *DeleteHistoryBackupError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *DeleteHistoryBackupError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *DeleteHistoryBackupError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchBatchOperationItemsError is the error of [Client.SearchBatchOperationItems]. It has a predicate for each
 // documented status.
@@ -827,6 +1188,22 @@ func (e *ActivateAdHocSubProcessActivitiesError) IsInternal() bool { return e.St
 // IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
 func (e *ActivateAdHocSubProcessActivitiesError) IsUnavailable() bool { return e.Status == 503 }
 
+// SearchElementInstanceWaitStatesError is the error of [Client.SearchElementInstanceWaitStates]. It has a predicate for
+// each documented status.
+type SearchElementInstanceWaitStatesError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchElementInstanceWaitStatesError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchElementInstanceWaitStatesError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SearchElementInstanceWaitStatesError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchElementInstanceWaitStatesError) IsInternal() bool { return e.Status == 500 }
+
 // SearchElementInstancesError is the error of [Client.SearchElementInstances]. It has a predicate for each documented
 // status.
 type SearchElementInstancesError struct{ APIError }
@@ -905,6 +1282,54 @@ func (e *CreateElementInstanceVariablesError) IsUnavailable() bool { return e.St
 // IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
 func (e *CreateElementInstanceVariablesError) IsTimeout() bool { return e.Status == 504 }
 
+// GetExportingStatusError is the error of [Client.GetExportingStatus]. It has a predicate for each documented status.
+type GetExportingStatusError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetExportingStatusError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetExportingStatusError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetExportingStatusError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetExportingStatusError) IsUnavailable() bool { return e.Status == 503 }
+
+// PauseExportingError is the error of [Client.PauseExporting]. It has a predicate for each documented status.
+type PauseExportingError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *PauseExportingError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *PauseExportingError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *PauseExportingError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *PauseExportingError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *PauseExportingError) IsUnavailable() bool { return e.Status == 503 }
+
+// ResumeExportingError is the error of [Client.ResumeExporting]. It has a predicate for each documented status.
+type ResumeExportingError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ResumeExportingError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ResumeExportingError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ResumeExportingError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ResumeExportingError) IsUnavailable() bool { return e.Status == 503 }
+
 // EvaluateExpressionError is the error of [Client.EvaluateExpression]. It has a predicate for each documented status.
 type EvaluateExpressionError struct{ APIError }
 
@@ -919,6 +1344,24 @@ func (e *EvaluateExpressionError) IsForbidden() bool { return e.Status == 403 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *EvaluateExpressionError) IsInternal() bool { return e.Status == 500 }
+
+// GetFormByKeyError is the error of [Client.GetFormByKey]. It has a predicate for each documented status.
+type GetFormByKeyError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetFormByKeyError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetFormByKeyError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetFormByKeyError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetFormByKeyError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetFormByKeyError) IsInternal() bool { return e.Status == 500 }
 
 // CreateGlobalTaskListenerError is the error of [Client.CreateGlobalTaskListener]. It has a predicate for each
 // documented status.
@@ -1560,6 +2003,22 @@ func (e *FailJobError) IsInternal() bool { return e.Status == 500 }
 // IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
 func (e *FailJobError) IsUnavailable() bool { return e.Status == 503 }
 
+// UpdateJobsBatchOperationError is the error of [Client.UpdateJobsBatchOperation]. It has a predicate for each
+// documented status.
+type UpdateJobsBatchOperationError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *UpdateJobsBatchOperationError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *UpdateJobsBatchOperationError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *UpdateJobsBatchOperationError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *UpdateJobsBatchOperationError) IsInternal() bool { return e.Status == 500 }
+
 // GetGlobalJobStatisticsError is the error of [Client.GetGlobalJobStatistics]. It has a predicate for each documented
 // status.
 type GetGlobalJobStatisticsError struct{ APIError }
@@ -1912,6 +2371,22 @@ func (e *GetProcessDefinitionStatisticsError) IsForbidden() bool { return e.Stat
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *GetProcessDefinitionStatisticsError) IsInternal() bool { return e.Status == 500 }
 
+// SearchProcessDefinitionVariableNamesError is the error of [Client.SearchProcessDefinitionVariableNames]. It has a
+// predicate for each documented status.
+type SearchProcessDefinitionVariableNamesError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchProcessDefinitionVariableNamesError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchProcessDefinitionVariableNamesError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SearchProcessDefinitionVariableNamesError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchProcessDefinitionVariableNamesError) IsInternal() bool { return e.Status == 500 }
+
 // GetProcessDefinitionXMLError is the error of [Client.GetProcessDefinitionXML]. It has a predicate for each documented
 // status.
 type GetProcessDefinitionXMLError struct{ APIError }
@@ -2061,6 +2536,22 @@ func (e *ModifyProcessInstancesBatchOperationError) IsForbidden() bool { return 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *ModifyProcessInstancesBatchOperationError) IsInternal() bool { return e.Status == 500 }
 
+// ResumeProcessInstancesBatchOperationError is the error of [Client.ResumeProcessInstancesBatchOperation]. It has a
+// predicate for each documented status.
+type ResumeProcessInstancesBatchOperationError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ResumeProcessInstancesBatchOperationError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ResumeProcessInstancesBatchOperationError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ResumeProcessInstancesBatchOperationError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ResumeProcessInstancesBatchOperationError) IsInternal() bool { return e.Status == 500 }
+
 // SearchProcessInstancesError is the error of [Client.SearchProcessInstances]. It has a predicate for each documented
 // status.
 type SearchProcessInstancesError struct{ APIError }
@@ -2076,6 +2567,22 @@ func (e *SearchProcessInstancesError) IsForbidden() bool { return e.Status == 40
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *SearchProcessInstancesError) IsInternal() bool { return e.Status == 500 }
+
+// SuspendProcessInstancesBatchOperationError is the error of [Client.SuspendProcessInstancesBatchOperation]. It has a
+// predicate for each documented status.
+type SuspendProcessInstancesBatchOperationError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SuspendProcessInstancesBatchOperationError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SuspendProcessInstancesBatchOperationError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SuspendProcessInstancesBatchOperationError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SuspendProcessInstancesBatchOperationError) IsInternal() bool { return e.Status == 500 }
 
 // GetProcessInstanceError is the error of [Client.GetProcessInstance]. It has a predicate for each documented status.
 type GetProcessInstanceError struct{ APIError }
@@ -2094,6 +2601,31 @@ func (e *GetProcessInstanceError) IsNotFound() bool { return e.Status == 404 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *GetProcessInstanceError) IsInternal() bool { return e.Status == 500 }
+
+// AssignProcessInstanceBusinessIDError is the error of [Client.AssignProcessInstanceBusinessID]. It has a predicate for
+// each documented status.
+type AssignProcessInstanceBusinessIDError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *AssignProcessInstanceBusinessIDError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *AssignProcessInstanceBusinessIDError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *AssignProcessInstanceBusinessIDError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *AssignProcessInstanceBusinessIDError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *AssignProcessInstanceBusinessIDError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *AssignProcessInstanceBusinessIDError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *AssignProcessInstanceBusinessIDError) IsUnavailable() bool { return e.Status == 503 }
 
 // GetProcessInstanceCallHierarchyError is the error of [Client.GetProcessInstanceCallHierarchy]. It has a predicate for
 // each documented status.
@@ -2129,6 +2661,9 @@ func (e *CancelProcessInstanceError) IsForbidden() bool { return e.Status == 403
 
 // IsNotFound reports whether the status is 404: no entity has this key or id.
 func (e *CancelProcessInstanceError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *CancelProcessInstanceError) IsConflict() bool { return e.Status == 409 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *CancelProcessInstanceError) IsInternal() bool { return e.Status == 500 }
@@ -2252,6 +2787,31 @@ func (e *ModifyProcessInstanceError) IsInternal() bool { return e.Status == 500 
 // IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
 func (e *ModifyProcessInstanceError) IsUnavailable() bool { return e.Status == 503 }
 
+// ResumeProcessInstanceError is the error of [Client.ResumeProcessInstance]. It has a predicate for each documented
+// status.
+type ResumeProcessInstanceError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ResumeProcessInstanceError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ResumeProcessInstanceError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ResumeProcessInstanceError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *ResumeProcessInstanceError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *ResumeProcessInstanceError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ResumeProcessInstanceError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ResumeProcessInstanceError) IsUnavailable() bool { return e.Status == 503 }
+
 // GetProcessInstanceSequenceFlowsError is the error of [Client.GetProcessInstanceSequenceFlows]. It has a predicate for
 // each documented status.
 type GetProcessInstanceSequenceFlowsError struct{ APIError }
@@ -2283,6 +2843,62 @@ func (e *GetProcessInstanceStatisticsError) IsForbidden() bool { return e.Status
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *GetProcessInstanceStatisticsError) IsInternal() bool { return e.Status == 500 }
+
+// GetProcessInstanceWaitStateStatisticsError is the error of [Client.GetProcessInstanceWaitStateStatistics]. It has a
+// predicate for each documented status.
+type GetProcessInstanceWaitStateStatisticsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetProcessInstanceWaitStateStatisticsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetProcessInstanceWaitStateStatisticsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetProcessInstanceWaitStateStatisticsError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetProcessInstanceWaitStateStatisticsError) IsInternal() bool { return e.Status == 500 }
+
+// SuspendProcessInstanceError is the error of [Client.SuspendProcessInstance]. It has a predicate for each documented
+// status.
+type SuspendProcessInstanceError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SuspendProcessInstanceError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SuspendProcessInstanceError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SuspendProcessInstanceError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *SuspendProcessInstanceError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *SuspendProcessInstanceError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SuspendProcessInstanceError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *SuspendProcessInstanceError) IsUnavailable() bool { return e.Status == 503 }
+
+// SearchResourcesError is the error of [Client.SearchResources]. It has a predicate for each documented status.
+type SearchResourcesError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchResourcesError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchResourcesError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SearchResourcesError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchResourcesError) IsInternal() bool { return e.Status == 500 }
 
 // GetResourceError is the error of [Client.GetResource]. It has a predicate for each documented status.
 type GetResourceError struct{ APIError }
@@ -2317,8 +2933,31 @@ func (e *GetResourceContentError) IsForbidden() bool { return e.Status == 403 }
 // IsNotFound reports whether the status is 404: no entity has this key or id.
 func (e *GetResourceContentError) IsNotFound() bool { return e.Status == 404 }
 
+// IsNotAcceptable reports whether the status is 406: camunda 8.10 returns only RPA resources here. Tutti returns all
+// resources.
+func (e *GetResourceContentError) IsNotAcceptable() bool { return e.Status == 406 }
+
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *GetResourceContentError) IsInternal() bool { return e.Status == 500 }
+
+// GetResourceContentBinaryError is the error of [Client.GetResourceContentBinary]. It has a predicate for each
+// documented status.
+type GetResourceContentBinaryError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetResourceContentBinaryError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetResourceContentBinaryError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetResourceContentBinaryError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetResourceContentBinaryError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetResourceContentBinaryError) IsInternal() bool { return e.Status == 500 }
 
 // DeleteResourceError is the error of [Client.DeleteResource]. It has a predicate for each documented status.
 type DeleteResourceError struct{ APIError }
@@ -2334,6 +2973,9 @@ func (e *DeleteResourceError) IsForbidden() bool { return e.Status == 403 }
 
 // IsNotFound reports whether the status is 404: no entity has this key or id.
 func (e *DeleteResourceError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *DeleteResourceError) IsConflict() bool { return e.Status == 409 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *DeleteResourceError) IsInternal() bool { return e.Status == 500 }
@@ -2708,6 +3350,36 @@ func (e *UnassignRoleFromUserError) IsInternal() bool { return e.Status == 500 }
 // IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
 func (e *UnassignRoleFromUserError) IsUnavailable() bool { return e.Status == 503 }
 
+// ResolveSecretsError is the error of [Client.ResolveSecrets]. It has a predicate for each documented status.
+type ResolveSecretsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ResolveSecretsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ResolveSecretsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ResolveSecretsError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ResolveSecretsError) IsUnavailable() bool { return e.Status == 503 }
+
+// ListSecretsError is the error of [Client.ListSecrets]. It has a predicate for each documented status.
+type ListSecretsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ListSecretsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ListSecretsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ListSecretsError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ListSecretsError) IsUnavailable() bool { return e.Status == 503 }
+
 // CreateAdminUserError is the error of [Client.CreateAdminUser]. It has a predicate for each documented status.
 type CreateAdminUserError struct{ APIError }
 
@@ -2716,6 +3388,9 @@ func (e *CreateAdminUserError) IsInvalid() bool { return e.Status == 400 }
 
 // IsForbidden reports whether the status is 403: the caller lacks permission.
 func (e *CreateAdminUserError) IsForbidden() bool { return e.Status == 403 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *CreateAdminUserError) IsConflict() bool { return e.Status == 409 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *CreateAdminUserError) IsInternal() bool { return e.Status == 500 }
@@ -2790,7 +3465,7 @@ func (e *CreateTenantError) IsForbidden() bool { return e.Status == 403 }
 // IsNotFound reports whether the status is 404: no entity has this key or id.
 func (e *CreateTenantError) IsNotFound() bool { return e.Status == 404 }
 
-// IsConflict reports whether the status is 409: the entity's current state does not allow the operation.
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
 func (e *CreateTenantError) IsConflict() bool { return e.Status == 409 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
@@ -3168,6 +3843,418 @@ func (e *GetTopologyError) IsUnauthorized() bool { return e.Status == 401 }
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *GetTopologyError) IsInternal() bool { return e.Status == 500 }
 
+// ChangeClusterModeError is the error of [Client.ChangeClusterMode]. It has a predicate for each documented status.
+type ChangeClusterModeError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ChangeClusterModeError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ChangeClusterModeError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ChangeClusterModeError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ChangeClusterModeError) IsInternal() bool { return e.Status == 500 }
+
+// RestoreError is the error of [Client.Restore]. It has a predicate for each documented status.
+type RestoreError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *RestoreError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *RestoreError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *RestoreError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *RestoreError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity's current state does not allow the operation.
+func (e *RestoreError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *RestoreError) IsInternal() bool { return e.Status == 500 }
+
+// GetRestoreStatusError is the error of [Client.GetRestoreStatus]. It has a predicate for each documented status.
+type GetRestoreStatusError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetRestoreStatusError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetRestoreStatusError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no restore is running.
+func (e *GetRestoreStatusError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetRestoreStatusError) IsInternal() bool { return e.Status == 500 }
+
+// GetClusterExportingStatusError is the error of [Client.GetClusterExportingStatus]. It has a predicate for each
+// documented status.
+type GetClusterExportingStatusError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetClusterExportingStatusError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetClusterExportingStatusError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetClusterExportingStatusError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetClusterExportingStatusError) IsUnavailable() bool { return e.Status == 503 }
+
+// PauseClusterExportingError is the error of [Client.PauseClusterExporting]. It has a predicate for each documented
+// status.
+type PauseClusterExportingError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *PauseClusterExportingError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *PauseClusterExportingError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *PauseClusterExportingError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *PauseClusterExportingError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *PauseClusterExportingError) IsUnavailable() bool { return e.Status == 503 }
+
+// ResumeClusterExportingError is the error of [Client.ResumeClusterExporting]. It has a predicate for each documented
+// status.
+type ResumeClusterExportingError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ResumeClusterExportingError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ResumeClusterExportingError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ResumeClusterExportingError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ResumeClusterExportingError) IsUnavailable() bool { return e.Status == 503 }
+
+// TakeRuntimeBackupAsClusterAdminError is the error of [Client.TakeRuntimeBackupAsClusterAdmin]. It has a predicate for
+// each documented status.
+type TakeRuntimeBackupAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity's current state does not allow the operation.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsBadGateway reports whether the status is 502: another node could not be reached.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsBadGateway() bool { return e.Status == 502 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
+func (e *TakeRuntimeBackupAsClusterAdminError) IsTimeout() bool { return e.Status == 504 }
+
+// ListRuntimeBackupsAsClusterAdminError is the error of [Client.ListRuntimeBackupsAsClusterAdmin]. It has a predicate
+// for each documented status.
+type ListRuntimeBackupsAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ListRuntimeBackupsAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ListRuntimeBackupsAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ListRuntimeBackupsAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *ListRuntimeBackupsAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ListRuntimeBackupsAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ListRuntimeBackupsAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// GetRuntimeBackupStateAsClusterAdminError is the error of [Client.GetRuntimeBackupStateAsClusterAdmin]. It has a
+// predicate for each documented status.
+type GetRuntimeBackupStateAsClusterAdminError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetRuntimeBackupStateAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetRuntimeBackupStateAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetRuntimeBackupStateAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetRuntimeBackupStateAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetRuntimeBackupStateAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// DeleteRuntimeBackupStateAsClusterAdminError is the error of [Client.DeleteRuntimeBackupStateAsClusterAdmin]. It has a
+// predicate for each documented status.
+type DeleteRuntimeBackupStateAsClusterAdminError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *DeleteRuntimeBackupStateAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *DeleteRuntimeBackupStateAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *DeleteRuntimeBackupStateAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *DeleteRuntimeBackupStateAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *DeleteRuntimeBackupStateAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// SyncRuntimeBackupStateAsClusterAdminError is the error of [Client.SyncRuntimeBackupStateAsClusterAdmin]. It has a
+// predicate for each documented status.
+type SyncRuntimeBackupStateAsClusterAdminError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SyncRuntimeBackupStateAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *SyncRuntimeBackupStateAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *SyncRuntimeBackupStateAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SyncRuntimeBackupStateAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *SyncRuntimeBackupStateAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
+func (e *SyncRuntimeBackupStateAsClusterAdminError) IsTimeout() bool { return e.Status == 504 }
+
+// GetRuntimeBackupAsClusterAdminError is the error of [Client.GetRuntimeBackupAsClusterAdmin]. It has a predicate for
+// each documented status.
+type GetRuntimeBackupAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetRuntimeBackupAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetRuntimeBackupAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetRuntimeBackupAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetRuntimeBackupAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetRuntimeBackupAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetRuntimeBackupAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// DeleteRuntimeBackupAsClusterAdminError is the error of [Client.DeleteRuntimeBackupAsClusterAdmin]. It has a predicate
+// for each documented status.
+type DeleteRuntimeBackupAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *DeleteRuntimeBackupAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *DeleteRuntimeBackupAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *DeleteRuntimeBackupAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *DeleteRuntimeBackupAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *DeleteRuntimeBackupAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *DeleteRuntimeBackupAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// TakeHistoryBackupAsClusterAdminError is the error of [Client.TakeHistoryBackupAsClusterAdmin]. It has a predicate for
+// each documented status.
+type TakeHistoryBackupAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *TakeHistoryBackupAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *TakeHistoryBackupAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *TakeHistoryBackupAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *TakeHistoryBackupAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *TakeHistoryBackupAsClusterAdminError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *TakeHistoryBackupAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *TakeHistoryBackupAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// ListHistoryBackupsAsClusterAdminError is the error of [Client.ListHistoryBackupsAsClusterAdmin]. It has a predicate
+// for each documented status.
+type ListHistoryBackupsAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ListHistoryBackupsAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ListHistoryBackupsAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ListHistoryBackupsAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *ListHistoryBackupsAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ListHistoryBackupsAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *ListHistoryBackupsAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// GetHistoryBackupAsClusterAdminError is the error of [Client.GetHistoryBackupAsClusterAdmin]. It has a predicate for
+// each documented status.
+type GetHistoryBackupAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *GetHistoryBackupAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetHistoryBackupAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetHistoryBackupAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *GetHistoryBackupAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetHistoryBackupAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetHistoryBackupAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// DeleteHistoryBackupAsClusterAdminError is the error of [Client.DeleteHistoryBackupAsClusterAdmin]. It has a predicate
+// for each documented status.
+type DeleteHistoryBackupAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *DeleteHistoryBackupAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *DeleteHistoryBackupAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *DeleteHistoryBackupAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *DeleteHistoryBackupAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *DeleteHistoryBackupAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *DeleteHistoryBackupAsClusterAdminError) IsUnavailable() bool { return e.Status == 503 }
+
+// ChangeClusterModeAsClusterAdminError is the error of [Client.ChangeClusterModeAsClusterAdmin]. It has a predicate for
+// each documented status.
+type ChangeClusterModeAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *ChangeClusterModeAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *ChangeClusterModeAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *ChangeClusterModeAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *ChangeClusterModeAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity's current state does not allow the operation.
+func (e *ChangeClusterModeAsClusterAdminError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *ChangeClusterModeAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// RestoreAsClusterAdminError is the error of [Client.RestoreAsClusterAdmin]. It has a predicate for each documented
+// status.
+type RestoreAsClusterAdminError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *RestoreAsClusterAdminError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *RestoreAsClusterAdminError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *RestoreAsClusterAdminError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *RestoreAsClusterAdminError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity's current state does not allow the operation.
+func (e *RestoreAsClusterAdminError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *RestoreAsClusterAdminError) IsInternal() bool { return e.Status == 500 }
+
+// GetClusterStatusError is the error of [Client.GetClusterStatus]. It has a predicate for each documented status.
+type GetClusterStatusError struct{ APIError }
+
+// IsUnavailable reports whether the status is 503: no partition can process commands.
+func (e *GetClusterStatusError) IsUnavailable() bool { return e.Status == 503 }
+
+// GetClusterTopologyError is the error of [Client.GetClusterTopology]. It has a predicate for each documented status.
+type GetClusterTopologyError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetClusterTopologyError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetClusterTopologyError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetClusterTopologyError) IsInternal() bool { return e.Status == 500 }
+
 // CreateUserError is the error of [Client.CreateUser]. It has a predicate for each documented status.
 type CreateUserError struct{ APIError }
 
@@ -3515,3 +4602,74 @@ func (e *GetVariableError) IsNotFound() bool { return e.Status == 404 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *GetVariableError) IsInternal() bool { return e.Status == 500 }
+
+// TriggerClusterRebalanceError is the error of [Client.TriggerClusterRebalance]. It has a predicate for each documented
+// status.
+type TriggerClusterRebalanceError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *TriggerClusterRebalanceError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *TriggerClusterRebalanceError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *TriggerClusterRebalanceError) IsForbidden() bool { return e.Status == 403 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *TriggerClusterRebalanceError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *TriggerClusterRebalanceError) IsInternal() bool { return e.Status == 500 }
+
+// IsBadGateway reports whether the status is 502: another node could not be reached.
+func (e *TriggerClusterRebalanceError) IsBadGateway() bool { return e.Status == 502 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *TriggerClusterRebalanceError) IsUnavailable() bool { return e.Status == 503 }
+
+// IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
+func (e *TriggerClusterRebalanceError) IsTimeout() bool { return e.Status == 504 }
+
+// GetClusterRebalanceError is the error of [Client.GetClusterRebalance]. It has a predicate for each documented status.
+type GetClusterRebalanceError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *GetClusterRebalanceError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *GetClusterRebalanceError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *GetClusterRebalanceError) IsInternal() bool { return e.Status == 500 }
+
+// IsBadGateway reports whether the status is 502: another node could not be reached.
+func (e *GetClusterRebalanceError) IsBadGateway() bool { return e.Status == 502 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *GetClusterRebalanceError) IsUnavailable() bool { return e.Status == 503 }
+
+// IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
+func (e *GetClusterRebalanceError) IsTimeout() bool { return e.Status == 504 }
+
+// CancelClusterRebalanceError is the error of [Client.CancelClusterRebalance]. It has a predicate for each documented
+// status.
+type CancelClusterRebalanceError struct{ APIError }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *CancelClusterRebalanceError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *CancelClusterRebalanceError) IsForbidden() bool { return e.Status == 403 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *CancelClusterRebalanceError) IsInternal() bool { return e.Status == 500 }
+
+// IsBadGateway reports whether the status is 502: another node could not be reached.
+func (e *CancelClusterRebalanceError) IsBadGateway() bool { return e.Status == 502 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *CancelClusterRebalanceError) IsUnavailable() bool { return e.Status == 503 }
+
+// IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
+func (e *CancelClusterRebalanceError) IsTimeout() bool { return e.Status == 504 }

@@ -2,6 +2,24 @@
 
 package client
 
+// AgentDefinitionKey identifies the agent of one element in one version of a process.
+type AgentDefinitionKey string
+
+// UnmarshalJSON accepts a string, or a number as sent by Camunda before 8.8.
+func (k *AgentDefinitionKey) UnmarshalJSON(data []byte) error { return readKey(data, (*string)(k)) }
+
+// AgentHistoryItemKey identifies an item of an agent's history.
+type AgentHistoryItemKey string
+
+// UnmarshalJSON accepts a string, or a number as sent by Camunda before 8.8.
+func (k *AgentHistoryItemKey) UnmarshalJSON(data []byte) error { return readKey(data, (*string)(k)) }
+
+// AgentInstanceKey identifies an agent instance.
+type AgentInstanceKey string
+
+// UnmarshalJSON accepts a string, or a number as sent by Camunda before 8.8.
+func (k *AgentInstanceKey) UnmarshalJSON(data []byte) error { return readKey(data, (*string)(k)) }
+
 // AuditLogKey identifies an entry of the audit log.
 type AuditLogKey string
 

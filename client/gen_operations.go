@@ -5,8 +5,157 @@ package client
 import (
 	"context"
 	"net/http"
+	"strconv"
 	"time"
 )
+
+var opGetAgentDefinition = operation{
+	id: "getAgentDefinition", phrase: "get agent definition", method: http.MethodGet, path: "/agent-definitions/{agentDefinitionKey}",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 404, 500},
+	failure:  func(f APIError) error { return &GetAgentDefinitionError{f} },
+}
+
+// GetAgentDefinition returns the agent that one element of a process version declares.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	GET /v2/agent-definitions/{agentDefinitionKey}
+//
+// Documented errors have the type [*GetAgentDefinitionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
+func (c *Client) GetAgentDefinition(ctx context.Context, agentDefinitionKey AgentDefinitionKey, opts ...CallOption) (*AgentDefinitionResult, error) {
+	r := c.request(&opGetAgentDefinition, opts)
+	r.segment("agentDefinitionKey", string(agentDefinitionKey))
+	return sendFor[AgentDefinitionResult](ctx, r)
+}
+
+var opSearchAgentDefinitions = operation{
+	id: "searchAgentDefinitions", phrase: "search agent definitions", method: http.MethodPost, path: "/agent-definitions/search",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &SearchAgentDefinitionsError{f} },
+}
+
+// SearchAgentDefinitions finds the agents that deployed processes declare.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	POST /v2/agent-definitions/search
+//
+// Documented errors have the type [*SearchAgentDefinitionsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
+func (c *Client) SearchAgentDefinitions(ctx context.Context, body AgentDefinitionSearchQuery, opts ...CallOption) (*AgentDefinitionSearchQueryResult, error) {
+	r := c.request(&opSearchAgentDefinitions, opts)
+	r.json(body)
+	return sendFor[AgentDefinitionSearchQueryResult](ctx, r)
+}
+
+var opCreateAgentInstance = operation{
+	id: "createAgentInstance", phrase: "create agent instance", method: http.MethodPost, path: "/agent-instances",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
+	failure:  func(f APIError) error { return &CreateAgentInstanceError{f} },
+}
+
+// CreateAgentInstance records the start of an agent on an active element instance. It needs that element instance's job
+// with its current lease, and a CONFIGURATION history item with model, provider and system prompt.
+//
+//	POST /v2/agent-instances
+//
+// Documented errors have the type [*CreateAgentInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) CreateAgentInstance(ctx context.Context, body AgentInstanceCreationRequest, opts ...CallOption) (*AgentInstanceCreationResult, error) {
+	r := c.request(&opCreateAgentInstance, opts)
+	r.json(body)
+	return sendFor[AgentInstanceCreationResult](ctx, r)
+}
+
+var opGetAgentInstance = operation{
+	id: "getAgentInstance", phrase: "get agent instance", method: http.MethodGet, path: "/agent-instances/{agentInstanceKey}",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &GetAgentInstanceError{f} },
+}
+
+// GetAgentInstance returns the status, configuration and usage of an agent.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	GET /v2/agent-instances/{agentInstanceKey}
+//
+// Documented errors have the type [*GetAgentInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) GetAgentInstance(ctx context.Context, agentInstanceKey AgentInstanceKey, opts ...CallOption) (*AgentInstanceResult, error) {
+	r := c.request(&opGetAgentInstance, opts)
+	r.segment("agentInstanceKey", string(agentInstanceKey))
+	return sendFor[AgentInstanceResult](ctx, r)
+}
+
+var opUpdateAgentInstance = operation{
+	id: "updateAgentInstance", phrase: "update agent instance", method: http.MethodPatch, path: "/agent-instances/{agentInstanceKey}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500},
+	failure:  func(f APIError) error { return &UpdateAgentInstanceError{f} },
+}
+
+// UpdateAgentInstance sets an agent's status and appends history items. The items are pending until the job completes
+// under the same lease.
+//
+//	PATCH /v2/agent-instances/{agentInstanceKey}
+//
+// Documented errors have the type [*UpdateAgentInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal.
+func (c *Client) UpdateAgentInstance(ctx context.Context, agentInstanceKey AgentInstanceKey, body AgentInstanceUpdateRequest, opts ...CallOption) (*AgentInstanceUpdateResult, error) {
+	r := c.request(&opUpdateAgentInstance, opts)
+	r.segment("agentInstanceKey", string(agentInstanceKey))
+	r.json(body)
+	return sendFor[AgentInstanceUpdateResult](ctx, r)
+}
+
+var opSearchAgentInstances = operation{
+	id: "searchAgentInstances", phrase: "search agent instances", method: http.MethodPost, path: "/agent-instances/search",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &SearchAgentInstancesError{f} },
+}
+
+// SearchAgentInstances finds running and completed agents.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	POST /v2/agent-instances/search
+//
+// Documented errors have the type [*SearchAgentInstancesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
+func (c *Client) SearchAgentInstances(ctx context.Context, body AgentInstanceSearchQuery, opts ...CallOption) (*AgentInstanceSearchQueryResult, error) {
+	r := c.request(&opSearchAgentInstances, opts)
+	r.json(body)
+	return sendFor[AgentInstanceSearchQueryResult](ctx, r)
+}
+
+var opSearchAgentInstanceHistory = operation{
+	id: "searchAgentInstanceHistory", phrase: "search agent instance history", method: http.MethodPost, path: "/agent-instances/{agentInstanceKey}/history/search",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 404, 500},
+	failure:  func(f APIError) error { return &SearchAgentInstanceHistoryError{f} },
+}
+
+// SearchAgentInstanceHistory finds the items of an agent's conversation. Without a commitStatus filter it returns only
+// committed items.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	POST /v2/agent-instances/{agentInstanceKey}/history/search
+//
+// Documented errors have the type [*SearchAgentInstanceHistoryError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
+func (c *Client) SearchAgentInstanceHistory(ctx context.Context, agentInstanceKey AgentInstanceKey, body AgentInstanceHistorySearchQuery, opts ...CallOption) (*AgentInstanceHistorySearchQueryResult, error) {
+	r := c.request(&opSearchAgentInstanceHistory, opts)
+	r.segment("agentInstanceKey", string(agentInstanceKey))
+	r.json(body)
+	return sendFor[AgentInstanceHistorySearchQueryResult](ctx, r)
+}
 
 var opSearchAuditLogs = operation{
 	id: "searchAuditLogs", phrase: "search audit logs", method: http.MethodPost, path: "/audit-logs/search",
@@ -65,6 +214,27 @@ var opGetAuthentication = operation{
 func (c *Client) GetAuthentication(ctx context.Context, opts ...CallOption) (*CamundaUserResult, error) {
 	r := c.request(&opGetAuthentication, opts)
 	return sendFor[CamundaUserResult](ctx, r)
+}
+
+var opSearchOwnAuthorizations = operation{
+	id: "searchOwnAuthorizations", phrase: "search own authorizations", method: http.MethodPost, path: "/authentication/me/authorizations/search",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 500},
+	failure:  func(f APIError) error { return &SearchOwnAuthorizationsError{f} },
+}
+
+// SearchOwnAuthorizations finds the authorizations that the caller holds directly or through a group, role or mapping
+// rule. It needs no permission.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	POST /v2/authentication/me/authorizations/search
+//
+// Documented errors have the type [*SearchOwnAuthorizationsError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal.
+func (c *Client) SearchOwnAuthorizations(ctx context.Context, body AuthorizationSearchQuery, opts ...CallOption) (*OwnAuthorizationSearchResult, error) {
+	r := c.request(&opSearchOwnAuthorizations, opts)
+	r.json(body)
+	return sendFor[OwnAuthorizationSearchResult](ctx, r)
 }
 
 var opCreateAuthorization = operation{
@@ -164,6 +334,235 @@ var opDeleteAuthorization = operation{
 func (c *Client) DeleteAuthorization(ctx context.Context, authorizationKey AuthorizationKey, opts ...CallOption) error {
 	r := c.request(&opDeleteAuthorization, opts)
 	r.segment("authorizationKey", string(authorizationKey))
+	return r.send(ctx)
+}
+
+var opTakeRuntimeBackup = operation{
+	id: "takeRuntimeBackup", phrase: "take runtime backup", method: http.MethodPost, path: "/backups/runtime",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 409, 500, 503, 504},
+	failure:  func(f APIError) error { return &TakeRuntimeBackupError{f} },
+}
+
+// TakeRuntimeBackup starts a backup. Its id must be higher than that of every runtime backup. Tutti's backups always
+// contain both state and history.
+//
+//	POST /v2/backups/runtime
+//
+// Documented errors have the type [*TakeRuntimeBackupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
+// IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+func (c *Client) TakeRuntimeBackup(ctx context.Context, body TakeRuntimeBackupRequest, opts ...CallOption) (*TakeRuntimeBackupResponse, error) {
+	r := c.request(&opTakeRuntimeBackup, opts)
+	r.json(body)
+	return sendFor[TakeRuntimeBackupResponse](ctx, r)
+}
+
+// ListRuntimeBackupsParams holds the query parameters of [Client.ListRuntimeBackups].
+type ListRuntimeBackupsParams struct {
+	// Only backups whose id starts with these digits, followed by *: 17*.
+	Prefix string
+}
+
+var opListRuntimeBackups = operation{
+	id: "listRuntimeBackups", phrase: "list runtime backups", method: http.MethodGet, path: "/backups/runtime",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500, 503},
+	failure:  func(f APIError) error { return &ListRuntimeBackupsError{f} },
+}
+
+// ListRuntimeBackups returns the runtime backups, newest first.
+//
+//	GET /v2/backups/runtime
+//
+// Documented errors have the type [*ListRuntimeBackupsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal, 503 IsUnavailable.
+func (c *Client) ListRuntimeBackups(ctx context.Context, params ListRuntimeBackupsParams, opts ...CallOption) ([]BackupInfo, error) {
+	r := c.request(&opListRuntimeBackups, opts)
+	if params.Prefix != "" {
+		r.query("prefix", string(params.Prefix))
+	}
+	return sendForList[BackupInfo](ctx, r)
+}
+
+var opGetRuntimeBackupState = operation{
+	id: "getRuntimeBackupState", phrase: "get runtime backup state", method: http.MethodGet, path: "/backups/runtime/state",
+	safe: true, free: false, eventual: false,
+	failures: []int{401, 403, 500, 503},
+	failure:  func(f APIError) error { return &GetRuntimeBackupStateError{f} },
+}
+
+// GetRuntimeBackupState returns the position of each partition in the newest backup.
+//
+//	GET /v2/backups/runtime/state
+//
+// Documented errors have the type [*GetRuntimeBackupStateError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal,
+// 503 IsUnavailable.
+func (c *Client) GetRuntimeBackupState(ctx context.Context, opts ...CallOption) (*RuntimeBackupState, error) {
+	r := c.request(&opGetRuntimeBackupState, opts)
+	return sendFor[RuntimeBackupState](ctx, r)
+}
+
+var opDeleteRuntimeBackupState = operation{
+	id: "deleteRuntimeBackupState", phrase: "delete runtime backup state", method: http.MethodDelete, path: "/backups/runtime/state",
+	safe: false, free: false, eventual: false,
+	failures: []int{401, 403, 500, 503},
+	failure:  func(f APIError) error { return &DeleteRuntimeBackupStateError{f} },
+}
+
+// DeleteRuntimeBackupState resets the backup state. It deletes no backup.
+//
+//	DELETE /v2/backups/runtime/state
+//
+// Documented errors have the type [*DeleteRuntimeBackupStateError]: 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal, 503 IsUnavailable.
+func (c *Client) DeleteRuntimeBackupState(ctx context.Context, opts ...CallOption) error {
+	r := c.request(&opDeleteRuntimeBackupState, opts)
+	return r.send(ctx)
+}
+
+var opSyncRuntimeBackupState = operation{
+	id: "syncRuntimeBackupState", phrase: "sync runtime backup state", method: http.MethodPost, path: "/backups/runtime/state/sync",
+	safe: false, free: false, eventual: false,
+	failures: []int{401, 403, 500, 503, 504},
+	failure:  func(f APIError) error { return &SyncRuntimeBackupStateError{f} },
+}
+
+// SyncRuntimeBackupState reads the backup state again from the stored backups and returns it.
+//
+//	POST /v2/backups/runtime/state/sync
+//
+// Documented errors have the type [*SyncRuntimeBackupStateError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal,
+// 503 IsUnavailable, 504 IsTimeout.
+func (c *Client) SyncRuntimeBackupState(ctx context.Context, opts ...CallOption) (*RuntimeBackupState, error) {
+	r := c.request(&opSyncRuntimeBackupState, opts)
+	return sendFor[RuntimeBackupState](ctx, r)
+}
+
+var opGetRuntimeBackup = operation{
+	id: "getRuntimeBackup", phrase: "get runtime backup", method: http.MethodGet, path: "/backups/runtime/{backupId}",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &GetRuntimeBackupError{f} },
+}
+
+// GetRuntimeBackup returns the status of a runtime backup.
+//
+//	GET /v2/backups/runtime/{backupId}
+//
+// Documented errors have the type [*GetRuntimeBackupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) GetRuntimeBackup(ctx context.Context, backupID int64, opts ...CallOption) (*BackupInfo, error) {
+	r := c.request(&opGetRuntimeBackup, opts)
+	r.segment("backupId", strconv.FormatInt(backupID, 10))
+	return sendFor[BackupInfo](ctx, r)
+}
+
+var opDeleteRuntimeBackup = operation{
+	id: "deleteRuntimeBackup", phrase: "delete runtime backup", method: http.MethodDelete, path: "/backups/runtime/{backupId}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500, 503},
+	failure:  func(f APIError) error { return &DeleteRuntimeBackupError{f} },
+}
+
+// DeleteRuntimeBackup deletes a runtime backup. A history backup with the same id is kept.
+//
+//	DELETE /v2/backups/runtime/{backupId}
+//
+// Documented errors have the type [*DeleteRuntimeBackupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal, 503 IsUnavailable.
+func (c *Client) DeleteRuntimeBackup(ctx context.Context, backupID int64, opts ...CallOption) error {
+	r := c.request(&opDeleteRuntimeBackup, opts)
+	r.segment("backupId", strconv.FormatInt(backupID, 10))
+	return r.send(ctx)
+}
+
+var opTakeHistoryBackup = operation{
+	id: "takeHistoryBackup", phrase: "take history backup", method: http.MethodPost, path: "/backups/history",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 409, 500, 503},
+	failure:  func(f APIError) error { return &TakeHistoryBackupError{f} },
+}
+
+// TakeHistoryBackup starts a backup under an id that no history backup has. Tutti's backups always contain both state
+// and history.
+//
+//	POST /v2/backups/history
+//
+// Documented errors have the type [*TakeHistoryBackupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
+// IsConflict, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) TakeHistoryBackup(ctx context.Context, body TakeHistoryBackupRequest, opts ...CallOption) (*TakeHistoryBackupResponse, error) {
+	r := c.request(&opTakeHistoryBackup, opts)
+	r.json(body)
+	return sendFor[TakeHistoryBackupResponse](ctx, r)
+}
+
+// ListHistoryBackupsParams holds the query parameters of [Client.ListHistoryBackups].
+type ListHistoryBackupsParams struct {
+	// Only backups whose id starts with these digits, followed by *: 17*.
+	Prefix string
+	// Whether to include details. The default is true.
+	Verbose Opt[bool]
+}
+
+var opListHistoryBackups = operation{
+	id: "listHistoryBackups", phrase: "list history backups", method: http.MethodGet, path: "/backups/history",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500, 503},
+	failure:  func(f APIError) error { return &ListHistoryBackupsError{f} },
+}
+
+// ListHistoryBackups returns the history backups, newest first.
+//
+//	GET /v2/backups/history
+//
+// Documented errors have the type [*ListHistoryBackupsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal, 503 IsUnavailable.
+func (c *Client) ListHistoryBackups(ctx context.Context, params ListHistoryBackupsParams, opts ...CallOption) ([]HistoryBackupInfo, error) {
+	r := c.request(&opListHistoryBackups, opts)
+	if params.Prefix != "" {
+		r.query("prefix", string(params.Prefix))
+	}
+	if value, ok := params.Verbose.Get(); ok {
+		r.queryBool("verbose", value)
+	}
+	return sendForList[HistoryBackupInfo](ctx, r)
+}
+
+var opGetHistoryBackup = operation{
+	id: "getHistoryBackup", phrase: "get history backup", method: http.MethodGet, path: "/backups/history/{backupId}",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &GetHistoryBackupError{f} },
+}
+
+// GetHistoryBackup returns the status of a history backup.
+//
+//	GET /v2/backups/history/{backupId}
+//
+// Documented errors have the type [*GetHistoryBackupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) GetHistoryBackup(ctx context.Context, backupID int64, opts ...CallOption) (*HistoryBackupInfo, error) {
+	r := c.request(&opGetHistoryBackup, opts)
+	r.segment("backupId", strconv.FormatInt(backupID, 10))
+	return sendFor[HistoryBackupInfo](ctx, r)
+}
+
+var opDeleteHistoryBackup = operation{
+	id: "deleteHistoryBackup", phrase: "delete history backup", method: http.MethodDelete, path: "/backups/history/{backupId}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &DeleteHistoryBackupError{f} },
+}
+
+// DeleteHistoryBackup deletes a history backup. A runtime backup with the same id is kept.
+//
+//	DELETE /v2/backups/history/{backupId}
+//
+// Documented errors have the type [*DeleteHistoryBackupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) DeleteHistoryBackup(ctx context.Context, backupID int64, opts ...CallOption) error {
+	r := c.request(&opDeleteHistoryBackup, opts)
+	r.segment("backupId", strconv.FormatInt(backupID, 10))
 	return r.send(ctx)
 }
 
@@ -921,6 +1320,28 @@ func (c *Client) ActivateAdHocSubProcessActivities(ctx context.Context, adHocSub
 	return r.send(ctx)
 }
 
+var opSearchElementInstanceWaitStates = operation{
+	id: "searchElementInstanceWaitStates", phrase: "search element instance wait states", method: http.MethodPost, path: "/element-instances/wait-states/search",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &SearchElementInstanceWaitStatesError{f} },
+}
+
+// SearchElementInstanceWaitStates finds the jobs, user tasks, messages, timers, signals and conditions that active
+// element instances wait for. Boundary events and gateways are not included.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	POST /v2/element-instances/wait-states/search
+//
+// Documented errors have the type [*SearchElementInstanceWaitStatesError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
+func (c *Client) SearchElementInstanceWaitStates(ctx context.Context, body ElementInstanceWaitStateQuery, opts ...CallOption) (*ElementInstanceWaitStateQueryResult, error) {
+	r := c.request(&opSearchElementInstanceWaitStates, opts)
+	r.json(body)
+	return sendFor[ElementInstanceWaitStateQueryResult](ctx, r)
+}
+
 var opSearchElementInstances = operation{
 	id: "searchElementInstances", phrase: "search element instances", method: http.MethodPost, path: "/element-instances/search",
 	safe: true, free: false, eventual: true,
@@ -1007,6 +1428,69 @@ func (c *Client) CreateElementInstanceVariables(ctx context.Context, elementInst
 	return r.send(ctx)
 }
 
+var opGetExportingStatus = operation{
+	id: "getExportingStatus", phrase: "get exporting status", method: http.MethodGet, path: "/exporting",
+	safe: true, free: false, eventual: false,
+	failures: []int{401, 403, 500, 503},
+	failure:  func(f APIError) error { return &GetExportingStatusError{f} },
+}
+
+// GetExportingStatus returns whether exporting is paused.
+//
+//	GET /v2/exporting
+//
+// Documented errors have the type [*GetExportingStatusError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal, 503
+// IsUnavailable.
+func (c *Client) GetExportingStatus(ctx context.Context, opts ...CallOption) (*ExportingStatusResponse, error) {
+	r := c.request(&opGetExportingStatus, opts)
+	return sendFor[ExportingStatusResponse](ctx, r)
+}
+
+// PauseExportingParams holds the query parameters of [Client.PauseExporting].
+type PauseExportingParams struct {
+	// Whether the status becomes SOFT_PAUSED instead of PAUSED.
+	Soft bool
+}
+
+var opPauseExporting = operation{
+	id: "pauseExporting", phrase: "pause exporting", method: http.MethodPost, path: "/exporting/pause",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500, 503},
+	failure:  func(f APIError) error { return &PauseExportingError{f} },
+}
+
+// PauseExporting pauses exporting until it is resumed. On Tutti, searches stay current.
+//
+//	POST /v2/exporting/pause
+//
+// Documented errors have the type [*PauseExportingError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal, 503 IsUnavailable.
+func (c *Client) PauseExporting(ctx context.Context, params PauseExportingParams, opts ...CallOption) error {
+	r := c.request(&opPauseExporting, opts)
+	if params.Soft {
+		r.queryBool("soft", params.Soft)
+	}
+	return r.send(ctx)
+}
+
+var opResumeExporting = operation{
+	id: "resumeExporting", phrase: "resume exporting", method: http.MethodPost, path: "/exporting/resume",
+	safe: false, free: false, eventual: false,
+	failures: []int{401, 403, 500, 503},
+	failure:  func(f APIError) error { return &ResumeExportingError{f} },
+}
+
+// ResumeExporting resumes exporting after a pause.
+//
+//	POST /v2/exporting/resume
+//
+// Documented errors have the type [*ResumeExportingError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal, 503
+// IsUnavailable.
+func (c *Client) ResumeExporting(ctx context.Context, opts ...CallOption) error {
+	r := c.request(&opResumeExporting, opts)
+	return r.send(ctx)
+}
+
 var opEvaluateExpression = operation{
 	id: "evaluateExpression", phrase: "evaluate expression", method: http.MethodPost, path: "/expression/evaluation",
 	safe: true, free: false, eventual: false,
@@ -1026,6 +1510,27 @@ func (c *Client) EvaluateExpression(ctx context.Context, body ExpressionEvaluati
 	body.TenantID = c.tenant(body.TenantID)
 	r.json(body)
 	return sendFor[ExpressionEvaluationResult](ctx, r)
+}
+
+var opGetFormByKey = operation{
+	id: "getFormByKey", phrase: "get form by key", method: http.MethodGet, path: "/forms/{formKey}",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 404, 500},
+	failure:  func(f APIError) error { return &GetFormByKeyError{f} },
+}
+
+// GetFormByKey returns a version of a form with its schema.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	GET /v2/forms/{formKey}
+//
+// Documented errors have the type [*GetFormByKeyError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
+func (c *Client) GetFormByKey(ctx context.Context, formKey FormKey, opts ...CallOption) (*FormResult, error) {
+	r := c.request(&opGetFormByKey, opts)
+	r.segment("formKey", string(formKey))
+	return sendFor[FormResult](ctx, r)
 }
 
 var opCreateGlobalTaskListener = operation{
@@ -1664,6 +2169,25 @@ func (c *Client) FailJob(ctx context.Context, jobKey JobKey, body JobFailRequest
 	return r.send(ctx)
 }
 
+var opUpdateJobsBatchOperation = operation{
+	id: "updateJobsBatchOperation", phrase: "update jobs batch operation", method: http.MethodPost, path: "/jobs/batch-update",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &UpdateJobsBatchOperationError{f} },
+}
+
+// UpdateJobsBatchOperation starts a batch operation that applies a changeset to all open jobs that match a filter.
+//
+//	POST /v2/jobs/batch-update
+//
+// Documented errors have the type [*UpdateJobsBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
+func (c *Client) UpdateJobsBatchOperation(ctx context.Context, body JobBatchUpdateRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
+	r := c.request(&opUpdateJobsBatchOperation, opts)
+	r.json(body)
+	return sendFor[BatchOperationCreatedResult](ctx, r)
+}
+
 // GetGlobalJobStatisticsParams holds the query parameters of [Client.GetGlobalJobStatistics].
 type GetGlobalJobStatisticsParams struct {
 	// The beginning of the time range.
@@ -2092,6 +2616,29 @@ func (c *Client) GetProcessDefinitionStatistics(ctx context.Context, processDefi
 	return sendFor[ProcessDefinitionElementStatisticsQueryResult](ctx, r)
 }
 
+var opSearchProcessDefinitionVariableNames = operation{
+	id: "searchProcessDefinitionVariableNames", phrase: "search process definition variable names", method: http.MethodPost, path: "/process-definitions/{processDefinitionKey}/variable-names/search",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &SearchProcessDefinitionVariableNamesError{f} },
+}
+
+// SearchProcessDefinitionVariableNames finds the distinct names of the variables of a process version's instances,
+// sorted by name.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	POST /v2/process-definitions/{processDefinitionKey}/variable-names/search
+//
+// Documented errors have the type [*SearchProcessDefinitionVariableNamesError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
+func (c *Client) SearchProcessDefinitionVariableNames(ctx context.Context, processDefinitionKey ProcessDefinitionKey, body ProcessDefinitionVariableNameSearchQuery, opts ...CallOption) (*ProcessDefinitionVariableNameSearchQueryResult, error) {
+	r := c.request(&opSearchProcessDefinitionVariableNames, opts)
+	r.segment("processDefinitionKey", string(processDefinitionKey))
+	r.json(body)
+	return sendFor[ProcessDefinitionVariableNameSearchQueryResult](ctx, r)
+}
+
 var opGetProcessDefinitionXML = operation{
 	id: "getProcessDefinitionXML", phrase: "get process definition xml", method: http.MethodGet, path: "/process-definitions/{processDefinitionKey}/xml",
 	safe: true, free: false, eventual: true,
@@ -2259,6 +2806,26 @@ func (c *Client) ModifyProcessInstancesBatchOperation(ctx context.Context, body 
 	return sendFor[BatchOperationCreatedResult](ctx, r)
 }
 
+var opResumeProcessInstancesBatchOperation = operation{
+	id: "resumeProcessInstancesBatchOperation", phrase: "resume process instances batch operation", method: http.MethodPost, path: "/process-instances/resumption",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &ResumeProcessInstancesBatchOperationError{f} },
+}
+
+// ResumeProcessInstancesBatchOperation starts a batch operation that resumes all suspended instances that match a
+// filter. The filter's state and parentProcessInstanceKey are ignored.
+//
+//	POST /v2/process-instances/resumption
+//
+// Documented errors have the type [*ResumeProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
+func (c *Client) ResumeProcessInstancesBatchOperation(ctx context.Context, body ProcessInstanceResumptionBatchOperationRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
+	r := c.request(&opResumeProcessInstancesBatchOperation, opts)
+	r.json(body)
+	return sendFor[BatchOperationCreatedResult](ctx, r)
+}
+
 var opSearchProcessInstances = operation{
 	id: "searchProcessInstances", phrase: "search process instances", method: http.MethodPost, path: "/process-instances/search",
 	safe: true, free: false, eventual: true,
@@ -2280,6 +2847,26 @@ func (c *Client) SearchProcessInstances(ctx context.Context, body ProcessInstanc
 	return sendFor[ProcessInstanceSearchQueryResult](ctx, r)
 }
 
+var opSuspendProcessInstancesBatchOperation = operation{
+	id: "suspendProcessInstancesBatchOperation", phrase: "suspend process instances batch operation", method: http.MethodPost, path: "/process-instances/suspension",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &SuspendProcessInstancesBatchOperationError{f} },
+}
+
+// SuspendProcessInstancesBatchOperation starts a batch operation that suspends all active instances that match a
+// filter. The filter's state and parentProcessInstanceKey are ignored.
+//
+//	POST /v2/process-instances/suspension
+//
+// Documented errors have the type [*SuspendProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
+func (c *Client) SuspendProcessInstancesBatchOperation(ctx context.Context, body ProcessInstanceSuspensionBatchOperationRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
+	r := c.request(&opSuspendProcessInstancesBatchOperation, opts)
+	r.json(body)
+	return sendFor[BatchOperationCreatedResult](ctx, r)
+}
+
 var opGetProcessInstance = operation{
 	id: "getProcessInstance", phrase: "get process instance", method: http.MethodGet, path: "/process-instances/{processInstanceKey}",
 	safe: true, free: false, eventual: true,
@@ -2299,6 +2886,27 @@ func (c *Client) GetProcessInstance(ctx context.Context, processInstanceKey Proc
 	r := c.request(&opGetProcessInstance, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
 	return sendFor[ProcessInstanceResult](ctx, r)
+}
+
+var opAssignProcessInstanceBusinessID = operation{
+	id: "assignProcessInstanceBusinessId", phrase: "assign process instance business id", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/business-id-assignment",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
+	failure:  func(f APIError) error { return &AssignProcessInstanceBusinessIDError{f} },
+}
+
+// AssignProcessInstanceBusinessID sets the business id of a running root instance that has none. Repeating the same id
+// succeeds. It is rejected if business ids must be unique.
+//
+//	POST /v2/process-instances/{processInstanceKey}/business-id-assignment
+//
+// Documented errors have the type [*AssignProcessInstanceBusinessIDError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) AssignProcessInstanceBusinessID(ctx context.Context, processInstanceKey ProcessInstanceKey, body ProcessInstanceBusinessIDAssignmentInstruction, opts ...CallOption) error {
+	r := c.request(&opAssignProcessInstanceBusinessID, opts)
+	r.segment("processInstanceKey", string(processInstanceKey))
+	r.json(body)
+	return r.send(ctx)
 }
 
 var opGetProcessInstanceCallHierarchy = operation{
@@ -2325,7 +2933,7 @@ func (c *Client) GetProcessInstanceCallHierarchy(ctx context.Context, processIns
 var opCancelProcessInstance = operation{
 	id: "cancelProcessInstance", phrase: "cancel process instance", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/cancellation",
 	safe: false, free: false, eventual: false,
-	failures: []int{400, 401, 403, 404, 500, 503, 504},
+	failures: []int{400, 401, 403, 404, 409, 500, 503, 504},
 	failure:  func(f APIError) error { return &CancelProcessInstanceError{f} },
 }
 
@@ -2334,7 +2942,7 @@ var opCancelProcessInstance = operation{
 //	POST /v2/process-instances/{processInstanceKey}/cancellation
 //
 // Documented errors have the type [*CancelProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) CancelProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, body CancelProcessInstanceRequest, opts ...CallOption) error {
 	r := c.request(&opCancelProcessInstance, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2444,6 +3052,27 @@ func (c *Client) ModifyProcessInstance(ctx context.Context, processInstanceKey P
 	return r.send(ctx)
 }
 
+var opResumeProcessInstance = operation{
+	id: "resumeProcessInstance", phrase: "resume process instance", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/resumption",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
+	failure:  func(f APIError) error { return &ResumeProcessInstanceError{f} },
+}
+
+// ResumeProcessInstance resumes a suspended instance. Overdue timers fire, buffered messages correlate and its jobs can
+// be activated again.
+//
+//	POST /v2/process-instances/{processInstanceKey}/resumption
+//
+// Documented errors have the type [*ResumeProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) ResumeProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, body ResumeProcessInstanceRequest, opts ...CallOption) error {
+	r := c.request(&opResumeProcessInstance, opts)
+	r.segment("processInstanceKey", string(processInstanceKey))
+	r.json(body)
+	return r.send(ctx)
+}
+
 var opGetProcessInstanceSequenceFlows = operation{
 	id: "getProcessInstanceSequenceFlows", phrase: "get process instance sequence flows", method: http.MethodGet, path: "/process-instances/{processInstanceKey}/sequence-flows",
 	safe: true, free: false, eventual: true,
@@ -2487,14 +3116,79 @@ func (c *Client) GetProcessInstanceStatistics(ctx context.Context, processInstan
 	return sendFor[ProcessInstanceElementStatisticsQueryResult](ctx, r)
 }
 
+var opGetProcessInstanceWaitStateStatistics = operation{
+	id: "getProcessInstanceWaitStateStatistics", phrase: "get process instance wait state statistics", method: http.MethodGet, path: "/process-instances/{processInstanceKey}/statistics/wait-states",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &GetProcessInstanceWaitStateStatisticsError{f} },
+}
+
+// GetProcessInstanceWaitStateStatistics returns the number of waiting element instances for each element.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	GET /v2/process-instances/{processInstanceKey}/statistics/wait-states
+//
+// Documented errors have the type [*GetProcessInstanceWaitStateStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
+func (c *Client) GetProcessInstanceWaitStateStatistics(ctx context.Context, processInstanceKey ProcessInstanceKey, opts ...CallOption) (*ProcessInstanceWaitStateStatisticsQueryResult, error) {
+	r := c.request(&opGetProcessInstanceWaitStateStatistics, opts)
+	r.segment("processInstanceKey", string(processInstanceKey))
+	return sendFor[ProcessInstanceWaitStateStatisticsQueryResult](ctx, r)
+}
+
+var opSuspendProcessInstance = operation{
+	id: "suspendProcessInstance", phrase: "suspend process instance", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/suspension",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
+	failure:  func(f APIError) error { return &SuspendProcessInstanceError{f} },
+}
+
+// SuspendProcessInstance suspends an instance until it is resumed or canceled. Its jobs, user tasks, timers and
+// messages wait. Parent and child instances keep running.
+//
+//	POST /v2/process-instances/{processInstanceKey}/suspension
+//
+// Documented errors have the type [*SuspendProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) SuspendProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, body SuspendProcessInstanceRequest, opts ...CallOption) error {
+	r := c.request(&opSuspendProcessInstance, opts)
+	r.segment("processInstanceKey", string(processInstanceKey))
+	r.json(body)
+	return r.send(ctx)
+}
+
+var opSearchResources = operation{
+	id: "searchResources", phrase: "search resources", method: http.MethodPost, path: "/resources/search",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &SearchResourcesError{f} },
+}
+
+// SearchResources finds deployed resources other than processes, decisions and forms.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	POST /v2/resources/search
+//
+// Documented errors have the type [*SearchResourcesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
+func (c *Client) SearchResources(ctx context.Context, body ResourceSearchQuery, opts ...CallOption) (*ResourceSearchQueryResult, error) {
+	r := c.request(&opSearchResources, opts)
+	r.json(body)
+	return sendFor[ResourceSearchQueryResult](ctx, r)
+}
+
 var opGetResource = operation{
 	id: "getResource", phrase: "get resource", method: http.MethodGet, path: "/resources/{resourceKey}",
-	safe: true, free: false, eventual: false,
+	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
 	failure:  func(f APIError) error { return &GetResourceError{f} },
 }
 
 // GetResource returns the metadata of a deployed resource other than a process, decision or form.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/resources/{resourceKey}
 //
@@ -2508,27 +3202,50 @@ func (c *Client) GetResource(ctx context.Context, resourceKey ResourceKey, opts 
 
 var opGetResourceContent = operation{
 	id: "getResourceContent", phrase: "get resource content", method: http.MethodGet, path: "/resources/{resourceKey}/content",
-	safe: true, free: false, eventual: false,
-	failures: []int{400, 401, 403, 404, 500},
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 404, 406, 500},
 	failure:  func(f APIError) error { return &GetResourceContentError{f} },
 }
 
 // GetResourceContent returns a deployed file as it was sent.
 //
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
 //	GET /v2/resources/{resourceKey}/content
 //
 // Documented errors have the type [*GetResourceContentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// IsNotFound, 406 IsNotAcceptable, 500 IsInternal.
 func (c *Client) GetResourceContent(ctx context.Context, resourceKey ResourceKey, opts ...CallOption) ([]byte, error) {
 	r := c.request(&opGetResourceContent, opts)
 	r.segment("resourceKey", string(resourceKey))
 	return r.bytes(ctx)
 }
 
+var opGetResourceContentBinary = operation{
+	id: "getResourceContentBinary", phrase: "get resource content binary", method: http.MethodGet, path: "/resources/{resourceKey}/content/binary",
+	safe: true, free: false, eventual: true,
+	failures: []int{400, 401, 403, 404, 500},
+	failure:  func(f APIError) error { return &GetResourceContentBinaryError{f} },
+}
+
+// GetResourceContentBinary returns the bytes of a deployed resource other than a process, decision or form.
+//
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
+//
+//	GET /v2/resources/{resourceKey}/content/binary
+//
+// Documented errors have the type [*GetResourceContentBinaryError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
+func (c *Client) GetResourceContentBinary(ctx context.Context, resourceKey ResourceKey, opts ...CallOption) (*Download, error) {
+	r := c.request(&opGetResourceContentBinary, opts)
+	r.segment("resourceKey", string(resourceKey))
+	return r.download(ctx)
+}
+
 var opDeleteResource = operation{
 	id: "deleteResource", phrase: "delete resource", method: http.MethodPost, path: "/resources/{resourceKey}/deletion",
 	safe: false, free: false, eventual: false,
-	failures: []int{400, 401, 403, 404, 500, 503},
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
 	failure:  func(f APIError) error { return &DeleteResourceError{f} },
 }
 
@@ -2538,7 +3255,7 @@ var opDeleteResource = operation{
 //	POST /v2/resources/{resourceKey}/deletion
 //
 // Documented errors have the type [*DeleteResourceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteResource(ctx context.Context, resourceKey ResourceKey, body DeleteResourceRequest, opts ...CallOption) (*DeleteResourceResponse, error) {
 	r := c.request(&opDeleteResource, opts)
 	r.segment("resourceKey", string(resourceKey))
@@ -2894,10 +3611,49 @@ func (c *Client) UnassignRoleFromUser(ctx context.Context, roleID string, userna
 	return r.send(ctx)
 }
 
+var opResolveSecrets = operation{
+	id: "resolveSecrets", phrase: "resolve secrets", method: http.MethodPost, path: "/secrets/resolve",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 500, 503},
+	failure:  func(f APIError) error { return &ResolveSecretsError{f} },
+}
+
+// ResolveSecrets returns the values of up to 20 secret references. Each reference appears either in resolved or in
+// errors.
+//
+//	POST /v2/secrets/resolve
+//
+// Documented errors have the type [*ResolveSecretsError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal, 503
+// IsUnavailable.
+func (c *Client) ResolveSecrets(ctx context.Context, body SecretResolveRequest, opts ...CallOption) (*SecretResolveResult, error) {
+	r := c.request(&opResolveSecrets, opts)
+	r.json(body)
+	return sendFor[SecretResolveResult](ctx, r)
+}
+
+var opListSecrets = operation{
+	id: "listSecrets", phrase: "list secrets", method: http.MethodPost, path: "/secrets/list",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 500, 503},
+	failure:  func(f APIError) error { return &ListSecretsError{f} },
+}
+
+// ListSecrets returns the references of the secrets that the caller may read, without their values.
+//
+//	POST /v2/secrets/list
+//
+// Documented errors have the type [*ListSecretsError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal, 503
+// IsUnavailable.
+func (c *Client) ListSecrets(ctx context.Context, body SecretListRequest, opts ...CallOption) (*SecretListResult, error) {
+	r := c.request(&opListSecrets, opts)
+	r.json(body)
+	return sendFor[SecretListResult](ctx, r)
+}
+
 var opCreateAdminUser = operation{
 	id: "createAdminUser", phrase: "create admin user", method: http.MethodPost, path: "/setup/user",
 	safe: false, free: false, eventual: false,
-	failures: []int{400, 403, 500, 503},
+	failures: []int{400, 403, 409, 500, 503},
 	failure:  func(f APIError) error { return &CreateAdminUserError{f} },
 }
 
@@ -2905,8 +3661,8 @@ var opCreateAdminUser = operation{
 //
 //	POST /v2/setup/user
 //
-// Documented errors have the type [*CreateAdminUserError]: 400 IsInvalid, 403 IsForbidden, 500 IsInternal, 503
-// IsUnavailable.
+// Documented errors have the type [*CreateAdminUserError]: 400 IsInvalid, 403 IsForbidden, 409 IsConflict, 500
+// IsInternal, 503 IsUnavailable.
 func (c *Client) CreateAdminUser(ctx context.Context, body UserRequest, opts ...CallOption) (*UserCreateResult, error) {
 	r := c.request(&opCreateAdminUser, opts)
 	r.json(body)
@@ -3429,6 +4185,584 @@ func (c *Client) GetTopology(ctx context.Context, opts ...CallOption) (*Topology
 	return sendFor[TopologyResponse](ctx, r)
 }
 
+// ChangeClusterModeParams holds the query parameters of [Client.ChangeClusterMode].
+type ChangeClusterModeParams struct {
+	// The mode to switch to.
+	Mode Mode
+	// Whether to return the plan without executing it.
+	DryRun bool
+}
+
+var opChangeClusterMode = operation{
+	id: "changeClusterMode", phrase: "change cluster mode", method: http.MethodPatch, path: "/mode",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500},
+	failure:  func(f APIError) error { return &ChangeClusterModeError{f} },
+}
+
+// ChangeClusterMode switches between PROCESSING and RECOVERING. While recovering, commands are rejected, no timer fires
+// and no job is activated; searches work.
+//
+//	PATCH /v2/mode
+//
+// Documented errors have the type [*ChangeClusterModeError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
+func (c *Client) ChangeClusterMode(ctx context.Context, params ChangeClusterModeParams, opts ...CallOption) (*ClusterModeChangeResponse, error) {
+	r := c.request(&opChangeClusterMode, opts)
+	r.query("mode", string(params.Mode))
+	if params.DryRun {
+		r.queryBool("dryRun", params.DryRun)
+	}
+	return sendFor[ClusterModeChangeResponse](ctx, r)
+}
+
+// RestoreParams holds the query parameters of [Client.Restore].
+type RestoreParams struct {
+	// Whether to return the plan without executing it.
+	DryRun bool
+}
+
+var opRestore = operation{
+	id: "restore", phrase: "restore", method: http.MethodPost, path: "/restore",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500},
+	failure:  func(f APIError) error { return &RestoreError{f} },
+}
+
+// Restore replaces the cluster's data by a backup, chosen by id or by time range. The cluster must be in the mode
+// RECOVERING.
+//
+//	POST /v2/restore
+//
+// Documented errors have the type [*RestoreError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
+// 409 IsConflict, 500 IsInternal.
+func (c *Client) Restore(ctx context.Context, body RestoreRequest, params RestoreParams, opts ...CallOption) (*ClusterRestoreResponse, error) {
+	r := c.request(&opRestore, opts)
+	if params.DryRun {
+		r.queryBool("dryRun", params.DryRun)
+	}
+	r.json(body)
+	return sendFor[ClusterRestoreResponse](ctx, r)
+}
+
+var opGetRestoreStatus = operation{
+	id: "getRestoreStatus", phrase: "get restore status", method: http.MethodGet, path: "/restore",
+	safe: true, free: false, eventual: false,
+	failures: []int{401, 403, 404, 500},
+	failure:  func(f APIError) error { return &GetRestoreStatusError{f} },
+}
+
+// GetRestoreStatus returns the progress of the running restore.
+//
+//	GET /v2/restore
+//
+// Documented errors have the type [*GetRestoreStatusError]: 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
+// IsInternal.
+func (c *Client) GetRestoreStatus(ctx context.Context, opts ...CallOption) (*RestoreStatusResponse, error) {
+	r := c.request(&opGetRestoreStatus, opts)
+	return sendFor[RestoreStatusResponse](ctx, r)
+}
+
+var opGetClusterExportingStatus = operation{
+	id: "getClusterExportingStatus", phrase: "get cluster exporting status", method: http.MethodGet, path: "/cluster/v2/exporting",
+	safe: true, free: false, eventual: false,
+	failures: []int{401, 403, 500, 503},
+	failure:  func(f APIError) error { return &GetClusterExportingStatusError{f} },
+}
+
+// GetClusterExportingStatus returns whether exporting is paused. It applies to all physical tenants; Tutti has one,
+// "default".
+//
+//	GET /cluster/v2/exporting
+//
+// Documented errors have the type [*GetClusterExportingStatusError]: 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal, 503 IsUnavailable.
+func (c *Client) GetClusterExportingStatus(ctx context.Context, opts ...CallOption) (*ExportingStatusResponse, error) {
+	r := c.request(&opGetClusterExportingStatus, opts)
+	return sendFor[ExportingStatusResponse](ctx, r)
+}
+
+// PauseClusterExportingParams holds the query parameters of [Client.PauseClusterExporting].
+type PauseClusterExportingParams struct {
+	// Whether the status becomes SOFT_PAUSED instead of PAUSED.
+	Soft bool
+}
+
+var opPauseClusterExporting = operation{
+	id: "pauseClusterExporting", phrase: "pause cluster exporting", method: http.MethodPost, path: "/cluster/v2/exporting/pause",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 500, 503},
+	failure:  func(f APIError) error { return &PauseClusterExportingError{f} },
+}
+
+// PauseClusterExporting pauses exporting until it is resumed. On Tutti, searches stay current. It applies to all
+// physical tenants; Tutti has one, "default".
+//
+//	POST /cluster/v2/exporting/pause
+//
+// Documented errors have the type [*PauseClusterExportingError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal, 503 IsUnavailable.
+func (c *Client) PauseClusterExporting(ctx context.Context, params PauseClusterExportingParams, opts ...CallOption) error {
+	r := c.request(&opPauseClusterExporting, opts)
+	if params.Soft {
+		r.queryBool("soft", params.Soft)
+	}
+	return r.send(ctx)
+}
+
+var opResumeClusterExporting = operation{
+	id: "resumeClusterExporting", phrase: "resume cluster exporting", method: http.MethodPost, path: "/cluster/v2/exporting/resume",
+	safe: false, free: false, eventual: false,
+	failures: []int{401, 403, 500, 503},
+	failure:  func(f APIError) error { return &ResumeClusterExportingError{f} },
+}
+
+// ResumeClusterExporting resumes exporting after a pause. It applies to all physical tenants; Tutti has one, "default".
+//
+//	POST /cluster/v2/exporting/resume
+//
+// Documented errors have the type [*ResumeClusterExportingError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal,
+// 503 IsUnavailable.
+func (c *Client) ResumeClusterExporting(ctx context.Context, opts ...CallOption) error {
+	r := c.request(&opResumeClusterExporting, opts)
+	return r.send(ctx)
+}
+
+// TakeRuntimeBackupAsClusterAdminParams holds the query parameters of [Client.TakeRuntimeBackupAsClusterAdmin].
+type TakeRuntimeBackupAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opTakeRuntimeBackupAsClusterAdmin = operation{
+	id: "takeRuntimeBackupAsClusterAdmin", phrase: "take runtime backup as cluster admin", method: http.MethodPost, path: "/cluster/v2/backups/runtime",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500, 502, 503, 504},
+	failure:  func(f APIError) error { return &TakeRuntimeBackupAsClusterAdminError{f} },
+}
+
+// TakeRuntimeBackupAsClusterAdmin starts a backup. Its id must be higher than that of every runtime backup. Tutti's
+// backups always contain both state and history. It applies to all physical tenants; Tutti has one, "default".
+//
+//	POST /cluster/v2/backups/runtime
+//
+// Documented errors have the type [*TakeRuntimeBackupAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 502 IsBadGateway, 503 IsUnavailable, 504 IsTimeout.
+func (c *Client) TakeRuntimeBackupAsClusterAdmin(ctx context.Context, body TakeRuntimeBackupRequest, params TakeRuntimeBackupAsClusterAdminParams, opts ...CallOption) (*ClusterTakeRuntimeBackupResponse, error) {
+	r := c.request(&opTakeRuntimeBackupAsClusterAdmin, opts)
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	r.json(body)
+	return sendFor[ClusterTakeRuntimeBackupResponse](ctx, r)
+}
+
+// ListRuntimeBackupsAsClusterAdminParams holds the query parameters of [Client.ListRuntimeBackupsAsClusterAdmin].
+type ListRuntimeBackupsAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+	// Only backups whose id starts with these digits, followed by *: 17*.
+	Prefix string
+}
+
+var opListRuntimeBackupsAsClusterAdmin = operation{
+	id: "listRuntimeBackupsAsClusterAdmin", phrase: "list runtime backups as cluster admin", method: http.MethodGet, path: "/cluster/v2/backups/runtime",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &ListRuntimeBackupsAsClusterAdminError{f} },
+}
+
+// ListRuntimeBackupsAsClusterAdmin returns the runtime backups, newest first. It applies to all physical tenants; Tutti
+// has one, "default".
+//
+//	GET /cluster/v2/backups/runtime
+//
+// Documented errors have the type [*ListRuntimeBackupsAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) ListRuntimeBackupsAsClusterAdmin(ctx context.Context, params ListRuntimeBackupsAsClusterAdminParams, opts ...CallOption) ([]ClusterRuntimeBackupInfo, error) {
+	r := c.request(&opListRuntimeBackupsAsClusterAdmin, opts)
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	if params.Prefix != "" {
+		r.query("prefix", string(params.Prefix))
+	}
+	return sendForList[ClusterRuntimeBackupInfo](ctx, r)
+}
+
+// GetRuntimeBackupStateAsClusterAdminParams holds the query parameters of [Client.GetRuntimeBackupStateAsClusterAdmin].
+type GetRuntimeBackupStateAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opGetRuntimeBackupStateAsClusterAdmin = operation{
+	id: "getRuntimeBackupStateAsClusterAdmin", phrase: "get runtime backup state as cluster admin", method: http.MethodGet, path: "/cluster/v2/backups/runtime/state",
+	safe: true, free: false, eventual: false,
+	failures: []int{401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &GetRuntimeBackupStateAsClusterAdminError{f} },
+}
+
+// GetRuntimeBackupStateAsClusterAdmin returns the position of each partition in the newest backup. It applies to all
+// physical tenants; Tutti has one, "default".
+//
+//	GET /cluster/v2/backups/runtime/state
+//
+// Documented errors have the type [*GetRuntimeBackupStateAsClusterAdminError]: 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) GetRuntimeBackupStateAsClusterAdmin(ctx context.Context, params GetRuntimeBackupStateAsClusterAdminParams, opts ...CallOption) (*ClusterRuntimeBackupState, error) {
+	r := c.request(&opGetRuntimeBackupStateAsClusterAdmin, opts)
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	return sendFor[ClusterRuntimeBackupState](ctx, r)
+}
+
+// DeleteRuntimeBackupStateAsClusterAdminParams holds the query parameters of
+// [Client.DeleteRuntimeBackupStateAsClusterAdmin].
+type DeleteRuntimeBackupStateAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opDeleteRuntimeBackupStateAsClusterAdmin = operation{
+	id: "deleteRuntimeBackupStateAsClusterAdmin", phrase: "delete runtime backup state as cluster admin", method: http.MethodDelete, path: "/cluster/v2/backups/runtime/state",
+	safe: false, free: false, eventual: false,
+	failures: []int{401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &DeleteRuntimeBackupStateAsClusterAdminError{f} },
+}
+
+// DeleteRuntimeBackupStateAsClusterAdmin resets the backup state. It deletes no backup. It applies to all physical
+// tenants; Tutti has one, "default".
+//
+//	DELETE /cluster/v2/backups/runtime/state
+//
+// Documented errors have the type [*DeleteRuntimeBackupStateAsClusterAdminError]: 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) DeleteRuntimeBackupStateAsClusterAdmin(ctx context.Context, params DeleteRuntimeBackupStateAsClusterAdminParams, opts ...CallOption) error {
+	r := c.request(&opDeleteRuntimeBackupStateAsClusterAdmin, opts)
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	return r.send(ctx)
+}
+
+// SyncRuntimeBackupStateAsClusterAdminParams holds the query parameters of
+// [Client.SyncRuntimeBackupStateAsClusterAdmin].
+type SyncRuntimeBackupStateAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opSyncRuntimeBackupStateAsClusterAdmin = operation{
+	id: "syncRuntimeBackupStateAsClusterAdmin", phrase: "sync runtime backup state as cluster admin", method: http.MethodPost, path: "/cluster/v2/backups/runtime/state/sync",
+	safe: false, free: false, eventual: false,
+	failures: []int{401, 403, 404, 500, 503, 504},
+	failure:  func(f APIError) error { return &SyncRuntimeBackupStateAsClusterAdminError{f} },
+}
+
+// SyncRuntimeBackupStateAsClusterAdmin reads the backup state again from the stored backups and returns it. It applies
+// to all physical tenants; Tutti has one, "default".
+//
+//	POST /cluster/v2/backups/runtime/state/sync
+//
+// Documented errors have the type [*SyncRuntimeBackupStateAsClusterAdminError]: 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+func (c *Client) SyncRuntimeBackupStateAsClusterAdmin(ctx context.Context, params SyncRuntimeBackupStateAsClusterAdminParams, opts ...CallOption) (*ClusterRuntimeBackupState, error) {
+	r := c.request(&opSyncRuntimeBackupStateAsClusterAdmin, opts)
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	return sendFor[ClusterRuntimeBackupState](ctx, r)
+}
+
+// GetRuntimeBackupAsClusterAdminParams holds the query parameters of [Client.GetRuntimeBackupAsClusterAdmin].
+type GetRuntimeBackupAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opGetRuntimeBackupAsClusterAdmin = operation{
+	id: "getRuntimeBackupAsClusterAdmin", phrase: "get runtime backup as cluster admin", method: http.MethodGet, path: "/cluster/v2/backups/runtime/{backupId}",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &GetRuntimeBackupAsClusterAdminError{f} },
+}
+
+// GetRuntimeBackupAsClusterAdmin returns the status of a runtime backup. It applies to all physical tenants; Tutti has
+// one, "default".
+//
+//	GET /cluster/v2/backups/runtime/{backupId}
+//
+// Documented errors have the type [*GetRuntimeBackupAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) GetRuntimeBackupAsClusterAdmin(ctx context.Context, backupID int64, params GetRuntimeBackupAsClusterAdminParams, opts ...CallOption) (*ClusterRuntimeBackupInfo, error) {
+	r := c.request(&opGetRuntimeBackupAsClusterAdmin, opts)
+	r.segment("backupId", strconv.FormatInt(backupID, 10))
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	return sendFor[ClusterRuntimeBackupInfo](ctx, r)
+}
+
+// DeleteRuntimeBackupAsClusterAdminParams holds the query parameters of [Client.DeleteRuntimeBackupAsClusterAdmin].
+type DeleteRuntimeBackupAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opDeleteRuntimeBackupAsClusterAdmin = operation{
+	id: "deleteRuntimeBackupAsClusterAdmin", phrase: "delete runtime backup as cluster admin", method: http.MethodDelete, path: "/cluster/v2/backups/runtime/{backupId}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &DeleteRuntimeBackupAsClusterAdminError{f} },
+}
+
+// DeleteRuntimeBackupAsClusterAdmin deletes a runtime backup. A history backup with the same id is kept. It applies to
+// all physical tenants; Tutti has one, "default".
+//
+//	DELETE /cluster/v2/backups/runtime/{backupId}
+//
+// Documented errors have the type [*DeleteRuntimeBackupAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) DeleteRuntimeBackupAsClusterAdmin(ctx context.Context, backupID int64, params DeleteRuntimeBackupAsClusterAdminParams, opts ...CallOption) error {
+	r := c.request(&opDeleteRuntimeBackupAsClusterAdmin, opts)
+	r.segment("backupId", strconv.FormatInt(backupID, 10))
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	return r.send(ctx)
+}
+
+// TakeHistoryBackupAsClusterAdminParams holds the query parameters of [Client.TakeHistoryBackupAsClusterAdmin].
+type TakeHistoryBackupAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opTakeHistoryBackupAsClusterAdmin = operation{
+	id: "takeHistoryBackupAsClusterAdmin", phrase: "take history backup as cluster admin", method: http.MethodPost, path: "/cluster/v2/backups/history",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
+	failure:  func(f APIError) error { return &TakeHistoryBackupAsClusterAdminError{f} },
+}
+
+// TakeHistoryBackupAsClusterAdmin starts a backup under an id that no history backup has. Tutti's backups always
+// contain both state and history. It applies to all physical tenants; Tutti has one, "default".
+//
+//	POST /cluster/v2/backups/history
+//
+// Documented errors have the type [*TakeHistoryBackupAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) TakeHistoryBackupAsClusterAdmin(ctx context.Context, body TakeHistoryBackupRequest, params TakeHistoryBackupAsClusterAdminParams, opts ...CallOption) (*ClusterTakeHistoryBackupResponse, error) {
+	r := c.request(&opTakeHistoryBackupAsClusterAdmin, opts)
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	r.json(body)
+	return sendFor[ClusterTakeHistoryBackupResponse](ctx, r)
+}
+
+// ListHistoryBackupsAsClusterAdminParams holds the query parameters of [Client.ListHistoryBackupsAsClusterAdmin].
+type ListHistoryBackupsAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+	// Only backups whose id starts with these digits, followed by *: 17*.
+	Prefix string
+	// Whether to include details. The default is true.
+	Verbose Opt[bool]
+}
+
+var opListHistoryBackupsAsClusterAdmin = operation{
+	id: "listHistoryBackupsAsClusterAdmin", phrase: "list history backups as cluster admin", method: http.MethodGet, path: "/cluster/v2/backups/history",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &ListHistoryBackupsAsClusterAdminError{f} },
+}
+
+// ListHistoryBackupsAsClusterAdmin returns the history backups, newest first. It applies to all physical tenants; Tutti
+// has one, "default".
+//
+//	GET /cluster/v2/backups/history
+//
+// Documented errors have the type [*ListHistoryBackupsAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) ListHistoryBackupsAsClusterAdmin(ctx context.Context, params ListHistoryBackupsAsClusterAdminParams, opts ...CallOption) ([]ClusterHistoryBackupInfo, error) {
+	r := c.request(&opListHistoryBackupsAsClusterAdmin, opts)
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	if params.Prefix != "" {
+		r.query("prefix", string(params.Prefix))
+	}
+	if value, ok := params.Verbose.Get(); ok {
+		r.queryBool("verbose", value)
+	}
+	return sendForList[ClusterHistoryBackupInfo](ctx, r)
+}
+
+// GetHistoryBackupAsClusterAdminParams holds the query parameters of [Client.GetHistoryBackupAsClusterAdmin].
+type GetHistoryBackupAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opGetHistoryBackupAsClusterAdmin = operation{
+	id: "getHistoryBackupAsClusterAdmin", phrase: "get history backup as cluster admin", method: http.MethodGet, path: "/cluster/v2/backups/history/{backupId}",
+	safe: true, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &GetHistoryBackupAsClusterAdminError{f} },
+}
+
+// GetHistoryBackupAsClusterAdmin returns the status of a history backup. It applies to all physical tenants; Tutti has
+// one, "default".
+//
+//	GET /cluster/v2/backups/history/{backupId}
+//
+// Documented errors have the type [*GetHistoryBackupAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) GetHistoryBackupAsClusterAdmin(ctx context.Context, backupID int64, params GetHistoryBackupAsClusterAdminParams, opts ...CallOption) (*ClusterHistoryBackupInfo, error) {
+	r := c.request(&opGetHistoryBackupAsClusterAdmin, opts)
+	r.segment("backupId", strconv.FormatInt(backupID, 10))
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	return sendFor[ClusterHistoryBackupInfo](ctx, r)
+}
+
+// DeleteHistoryBackupAsClusterAdminParams holds the query parameters of [Client.DeleteHistoryBackupAsClusterAdmin].
+type DeleteHistoryBackupAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+}
+
+var opDeleteHistoryBackupAsClusterAdmin = operation{
+	id: "deleteHistoryBackupAsClusterAdmin", phrase: "delete history backup as cluster admin", method: http.MethodDelete, path: "/cluster/v2/backups/history/{backupId}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &DeleteHistoryBackupAsClusterAdminError{f} },
+}
+
+// DeleteHistoryBackupAsClusterAdmin deletes a history backup. A runtime backup with the same id is kept. It applies to
+// all physical tenants; Tutti has one, "default".
+//
+//	DELETE /cluster/v2/backups/history/{backupId}
+//
+// Documented errors have the type [*DeleteHistoryBackupAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) DeleteHistoryBackupAsClusterAdmin(ctx context.Context, backupID int64, params DeleteHistoryBackupAsClusterAdminParams, opts ...CallOption) error {
+	r := c.request(&opDeleteHistoryBackupAsClusterAdmin, opts)
+	r.segment("backupId", strconv.FormatInt(backupID, 10))
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	return r.send(ctx)
+}
+
+// ChangeClusterModeAsClusterAdminParams holds the query parameters of [Client.ChangeClusterModeAsClusterAdmin].
+type ChangeClusterModeAsClusterAdminParams struct {
+	// The mode to switch to.
+	Mode Mode
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+	// Whether to return the plan without executing it.
+	DryRun bool
+}
+
+var opChangeClusterModeAsClusterAdmin = operation{
+	id: "changeClusterModeAsClusterAdmin", phrase: "change cluster mode as cluster admin", method: http.MethodPatch, path: "/cluster/v2/mode",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500},
+	failure:  func(f APIError) error { return &ChangeClusterModeAsClusterAdminError{f} },
+}
+
+// ChangeClusterModeAsClusterAdmin switches between PROCESSING and RECOVERING. While recovering, commands are rejected,
+// no timer fires and no job is activated; searches work. It applies to all physical tenants; Tutti has one, "default".
+//
+//	PATCH /cluster/v2/mode
+//
+// Documented errors have the type [*ChangeClusterModeAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal.
+func (c *Client) ChangeClusterModeAsClusterAdmin(ctx context.Context, params ChangeClusterModeAsClusterAdminParams, opts ...CallOption) (*ClusterModeChangeResponse, error) {
+	r := c.request(&opChangeClusterModeAsClusterAdmin, opts)
+	r.query("mode", string(params.Mode))
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	if params.DryRun {
+		r.queryBool("dryRun", params.DryRun)
+	}
+	return sendFor[ClusterModeChangeResponse](ctx, r)
+}
+
+// RestoreAsClusterAdminParams holds the query parameters of [Client.RestoreAsClusterAdmin].
+type RestoreAsClusterAdminParams struct {
+	// Only this physical tenant. Tutti has one, "default".
+	PhysicalTenantID string
+	// Whether to return the plan without executing it.
+	DryRun bool
+}
+
+var opRestoreAsClusterAdmin = operation{
+	id: "restoreAsClusterAdmin", phrase: "restore as cluster admin", method: http.MethodPost, path: "/cluster/v2/restore",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500},
+	failure:  func(f APIError) error { return &RestoreAsClusterAdminError{f} },
+}
+
+// RestoreAsClusterAdmin replaces the cluster's data by a backup, chosen by id or by time range. The cluster must be in
+// the mode RECOVERING. It applies to all physical tenants; Tutti has one, "default".
+//
+//	POST /cluster/v2/restore
+//
+// Documented errors have the type [*RestoreAsClusterAdminError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal.
+func (c *Client) RestoreAsClusterAdmin(ctx context.Context, body ClusterRestoreRequest, params RestoreAsClusterAdminParams, opts ...CallOption) (*ClusterRestoreResponse, error) {
+	r := c.request(&opRestoreAsClusterAdmin, opts)
+	if params.PhysicalTenantID != "" {
+		r.query("physicalTenantId", string(params.PhysicalTenantID))
+	}
+	if params.DryRun {
+		r.queryBool("dryRun", params.DryRun)
+	}
+	r.json(body)
+	return sendFor[ClusterRestoreResponse](ctx, r)
+}
+
+var opGetClusterStatus = operation{
+	id: "getClusterStatus", phrase: "get cluster status", method: http.MethodGet, path: "/cluster/v2/status",
+	safe: true, free: false, eventual: false,
+	failures: []int{503},
+	failure:  func(f APIError) error { return &GetClusterStatusError{f} },
+}
+
+// GetClusterStatus returns HEALTHY, DEGRADED or DOWN. It needs no authentication.
+//
+//	GET /cluster/v2/status
+//
+// Documented errors have the type [*GetClusterStatusError]: 503 IsUnavailable.
+func (c *Client) GetClusterStatus(ctx context.Context, opts ...CallOption) (*ClusterStatusResponse, error) {
+	r := c.request(&opGetClusterStatus, opts)
+	return sendFor[ClusterStatusResponse](ctx, r)
+}
+
+var opGetClusterTopology = operation{
+	id: "getClusterTopology", phrase: "get cluster topology", method: http.MethodGet, path: "/cluster/v2/topology",
+	safe: true, free: false, eventual: false,
+	failures: []int{401, 403, 500},
+	failure:  func(f APIError) error { return &GetClusterTopologyError{f} },
+}
+
+// GetClusterTopology returns the nodes, and the partitions of each physical tenant.
+//
+//	GET /cluster/v2/topology
+//
+// Documented errors have the type [*GetClusterTopologyError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+func (c *Client) GetClusterTopology(ctx context.Context, opts ...CallOption) (*ClusterTopologyResponse, error) {
+	r := c.request(&opGetClusterTopology, opts)
+	return sendFor[ClusterTopologyResponse](ctx, r)
+}
+
 var opCreateUser = operation{
 	id: "createUser", phrase: "create user", method: http.MethodPost, path: "/users",
 	safe: false, free: false, eventual: false,
@@ -3785,18 +5119,114 @@ func (c *Client) GetVariable(ctx context.Context, variableKey VariableKey, opts 
 	return sendFor[VariableResult](ctx, r)
 }
 
+// TriggerClusterRebalanceParams holds the query parameters of [Client.TriggerClusterRebalance].
+type TriggerClusterRebalanceParams struct {
+	// Whether to return the plan without executing it.
+	DryRun bool
+}
+
+var opTriggerClusterRebalance = operation{
+	id: "triggerClusterRebalance", phrase: "trigger cluster rebalance", method: http.MethodPost, path: "/cluster/v2/rebalance",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 409, 500, 502, 503, 504},
+	failure:  func(f APIError) error { return &TriggerClusterRebalanceError{f} },
+}
+
+// TriggerClusterRebalance starts to distribute the partition leaders evenly over the nodes.
+//
+//	POST /cluster/v2/rebalance
+//
+// Documented errors have the type [*TriggerClusterRebalanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 409 IsConflict, 500 IsInternal, 502 IsBadGateway, 503 IsUnavailable, 504 IsTimeout.
+func (c *Client) TriggerClusterRebalance(ctx context.Context, body ClusterRebalanceRequest, params TriggerClusterRebalanceParams, opts ...CallOption) (*ClusterBalanceResponse, error) {
+	r := c.request(&opTriggerClusterRebalance, opts)
+	if params.DryRun {
+		r.queryBool("dryRun", params.DryRun)
+	}
+	r.json(body)
+	return sendFor[ClusterBalanceResponse](ctx, r)
+}
+
+var opGetClusterRebalance = operation{
+	id: "getClusterRebalance", phrase: "get cluster rebalance", method: http.MethodGet, path: "/cluster/v2/rebalance",
+	safe: true, free: false, eventual: false,
+	failures: []int{401, 403, 500, 502, 503, 504},
+	failure:  func(f APIError) error { return &GetClusterRebalanceError{f} },
+}
+
+// GetClusterRebalance returns the current and desired leader of each partition, and the running and last rebalance.
+//
+//	GET /cluster/v2/rebalance
+//
+// Documented errors have the type [*GetClusterRebalanceError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal, 502
+// IsBadGateway, 503 IsUnavailable, 504 IsTimeout.
+func (c *Client) GetClusterRebalance(ctx context.Context, opts ...CallOption) (*ClusterBalanceResponse, error) {
+	r := c.request(&opGetClusterRebalance, opts)
+	return sendFor[ClusterBalanceResponse](ctx, r)
+}
+
+var opCancelClusterRebalance = operation{
+	id: "cancelClusterRebalance", phrase: "cancel cluster rebalance", method: http.MethodDelete, path: "/cluster/v2/rebalance",
+	safe: false, free: false, eventual: false,
+	failures: []int{401, 403, 500, 502, 503, 504},
+	failure:  func(f APIError) error { return &CancelClusterRebalanceError{f} },
+}
+
+// CancelClusterRebalance cancels the running rebalance, if there is one.
+//
+//	DELETE /cluster/v2/rebalance
+//
+// Documented errors have the type [*CancelClusterRebalanceError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal,
+// 502 IsBadGateway, 503 IsUnavailable, 504 IsTimeout.
+func (c *Client) CancelClusterRebalance(ctx context.Context, opts ...CallOption) (*RebalanceCancellationResponse, error) {
+	r := c.request(&opCancelClusterRebalance, opts)
+	return sendFor[RebalanceCancellationResponse](ctx, r)
+}
+
+var opGetClusterUpgradeStatus = operation{
+	id: "getClusterUpgradeStatus", phrase: "get cluster upgrade status", method: http.MethodGet, path: "/cluster/v2/status/upgrade",
+	safe: true, free: false, eventual: false,
+}
+
+// GetClusterUpgradeStatus returns MIGRATED if all nodes use the current data format. It needs no authentication.
+//
+//	GET /cluster/v2/status/upgrade
+func (c *Client) GetClusterUpgradeStatus(ctx context.Context, opts ...CallOption) (*ClusterUpgradeStatusResponse, error) {
+	r := c.request(&opGetClusterUpgradeStatus, opts)
+	return sendFor[ClusterUpgradeStatusResponse](ctx, r)
+}
+
 var _ time.Time
 
 // operations are all operations of the contract, in its order.
 var operations = [...]*operation{
+	&opGetAgentDefinition,
+	&opSearchAgentDefinitions,
+	&opCreateAgentInstance,
+	&opGetAgentInstance,
+	&opUpdateAgentInstance,
+	&opSearchAgentInstances,
+	&opSearchAgentInstanceHistory,
 	&opSearchAuditLogs,
 	&opGetAuditLog,
 	&opGetAuthentication,
+	&opSearchOwnAuthorizations,
 	&opCreateAuthorization,
 	&opSearchAuthorizations,
 	&opUpdateAuthorization,
 	&opGetAuthorization,
 	&opDeleteAuthorization,
+	&opTakeRuntimeBackup,
+	&opListRuntimeBackups,
+	&opGetRuntimeBackupState,
+	&opDeleteRuntimeBackupState,
+	&opSyncRuntimeBackupState,
+	&opGetRuntimeBackup,
+	&opDeleteRuntimeBackup,
+	&opTakeHistoryBackup,
+	&opListHistoryBackups,
+	&opGetHistoryBackup,
+	&opDeleteHistoryBackup,
 	&opSearchBatchOperationItems,
 	&opSearchBatchOperations,
 	&opGetBatchOperation,
@@ -3834,11 +5264,16 @@ var operations = [...]*operation{
 	&opDeleteDocument,
 	&opCreateDocumentLink,
 	&opActivateAdHocSubProcessActivities,
+	&opSearchElementInstanceWaitStates,
 	&opSearchElementInstances,
 	&opGetElementInstance,
 	&opSearchElementInstanceIncidents,
 	&opCreateElementInstanceVariables,
+	&opGetExportingStatus,
+	&opPauseExporting,
+	&opResumeExporting,
 	&opEvaluateExpression,
+	&opGetFormByKey,
 	&opCreateGlobalTaskListener,
 	&opGetGlobalTaskListener,
 	&opUpdateGlobalTaskListener,
@@ -3870,6 +5305,7 @@ var operations = [...]*operation{
 	&opCompleteJob,
 	&opThrowJobError,
 	&opFailJob,
+	&opUpdateJobsBatchOperation,
 	&opGetGlobalJobStatistics,
 	&opGetJobTypeStatistics,
 	&opGetJobWorkerStatistics,
@@ -3890,6 +5326,7 @@ var operations = [...]*operation{
 	&opGetProcessDefinition,
 	&opGetStartProcessForm,
 	&opGetProcessDefinitionStatistics,
+	&opSearchProcessDefinitionVariableNames,
 	&opGetProcessDefinitionXML,
 	&opGetProcessDefinitionInstanceVersionStatistics,
 	&opCreateProcessInstance,
@@ -3898,8 +5335,11 @@ var operations = [...]*operation{
 	&opResolveIncidentsBatchOperation,
 	&opMigrateProcessInstancesBatchOperation,
 	&opModifyProcessInstancesBatchOperation,
+	&opResumeProcessInstancesBatchOperation,
 	&opSearchProcessInstances,
+	&opSuspendProcessInstancesBatchOperation,
 	&opGetProcessInstance,
+	&opAssignProcessInstanceBusinessID,
 	&opGetProcessInstanceCallHierarchy,
 	&opCancelProcessInstance,
 	&opDeleteProcessInstance,
@@ -3907,10 +5347,15 @@ var operations = [...]*operation{
 	&opSearchProcessInstanceIncidents,
 	&opMigrateProcessInstance,
 	&opModifyProcessInstance,
+	&opResumeProcessInstance,
 	&opGetProcessInstanceSequenceFlows,
 	&opGetProcessInstanceStatistics,
+	&opGetProcessInstanceWaitStateStatistics,
+	&opSuspendProcessInstance,
+	&opSearchResources,
 	&opGetResource,
 	&opGetResourceContent,
+	&opGetResourceContentBinary,
 	&opDeleteResource,
 	&opCreateRole,
 	&opSearchRoles,
@@ -3929,6 +5374,8 @@ var operations = [...]*operation{
 	&opSearchUsersForRole,
 	&opAssignRoleToUser,
 	&opUnassignRoleFromUser,
+	&opResolveSecrets,
+	&opListSecrets,
 	&opCreateAdminUser,
 	&opBroadcastSignal,
 	&opGetStatus,
@@ -3955,6 +5402,27 @@ var operations = [...]*operation{
 	&opAssignUserToTenant,
 	&opUnassignUserFromTenant,
 	&opGetTopology,
+	&opChangeClusterMode,
+	&opRestore,
+	&opGetRestoreStatus,
+	&opGetClusterExportingStatus,
+	&opPauseClusterExporting,
+	&opResumeClusterExporting,
+	&opTakeRuntimeBackupAsClusterAdmin,
+	&opListRuntimeBackupsAsClusterAdmin,
+	&opGetRuntimeBackupStateAsClusterAdmin,
+	&opDeleteRuntimeBackupStateAsClusterAdmin,
+	&opSyncRuntimeBackupStateAsClusterAdmin,
+	&opGetRuntimeBackupAsClusterAdmin,
+	&opDeleteRuntimeBackupAsClusterAdmin,
+	&opTakeHistoryBackupAsClusterAdmin,
+	&opListHistoryBackupsAsClusterAdmin,
+	&opGetHistoryBackupAsClusterAdmin,
+	&opDeleteHistoryBackupAsClusterAdmin,
+	&opChangeClusterModeAsClusterAdmin,
+	&opRestoreAsClusterAdmin,
+	&opGetClusterStatus,
+	&opGetClusterTopology,
 	&opCreateUser,
 	&opSearchUsers,
 	&opGetUser,
@@ -3972,4 +5440,8 @@ var operations = [...]*operation{
 	&opSearchUserTaskVariables,
 	&opSearchVariables,
 	&opGetVariable,
+	&opTriggerClusterRebalance,
+	&opGetClusterRebalance,
+	&opCancelClusterRebalance,
+	&opGetClusterUpgradeStatus,
 }

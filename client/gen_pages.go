@@ -7,12 +7,64 @@ import (
 	"iter"
 )
 
+// AllAgentDefinitions iterates over all pages of [Client.SearchAgentDefinitions]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
+func (c *Client) AllAgentDefinitions(ctx context.Context, body AgentDefinitionSearchQuery, opts ...CallOption) iter.Seq2[AgentDefinitionResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]AgentDefinitionResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchAgentDefinitions(ctx, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
+// AllAgentInstances iterates over all pages of [Client.SearchAgentInstances]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
+func (c *Client) AllAgentInstances(ctx context.Context, body AgentInstanceSearchQuery, opts ...CallOption) iter.Seq2[AgentInstanceResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]AgentInstanceResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchAgentInstances(ctx, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
+// AllAgentInstanceHistory iterates over all pages of [Client.SearchAgentInstanceHistory]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
+func (c *Client) AllAgentInstanceHistory(ctx context.Context, agentInstanceKey AgentInstanceKey, body AgentInstanceHistorySearchQuery, opts ...CallOption) iter.Seq2[AgentInstanceHistoryItemResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]AgentInstanceHistoryItemResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchAgentInstanceHistory(ctx, agentInstanceKey, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
 // AllAuditLogs iterates over all pages of [Client.SearchAuditLogs]. body.Page.Limit sets the page size. Iteration stops
 // after the first error.
 func (c *Client) AllAuditLogs(ctx context.Context, body AuditLogSearchQueryRequest, opts ...CallOption) iter.Seq2[AuditLogResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]AuditLogResult, SearchQueryPageResponse, error) {
 		body.Page = page
 		found, err := c.SearchAuditLogs(ctx, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
+// AllOwnAuthorizations iterates over all pages of [Client.SearchOwnAuthorizations]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
+func (c *Client) AllOwnAuthorizations(ctx context.Context, body AuthorizationSearchQuery, opts ...CallOption) iter.Seq2[AuthorizationResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]AuthorizationResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchOwnAuthorizations(ctx, body, opts...)
 		if err != nil {
 			return nil, SearchQueryPageResponse{}, err
 		}
@@ -117,6 +169,19 @@ func (c *Client) AllDecisionRequirements(ctx context.Context, body DecisionRequi
 	return pagesOf(body.Page, func(page Page) ([]DecisionRequirementsResult, SearchQueryPageResponse, error) {
 		body.Page = page
 		found, err := c.SearchDecisionRequirements(ctx, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
+// AllElementInstanceWaitStates iterates over all pages of [Client.SearchElementInstanceWaitStates]. body.Page.Limit
+// sets the page size. Iteration stops after the first error.
+func (c *Client) AllElementInstanceWaitStates(ctx context.Context, body ElementInstanceWaitStateQuery, opts ...CallOption) iter.Seq2[ElementInstanceWaitStateResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]ElementInstanceWaitStateResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchElementInstanceWaitStates(ctx, body, opts...)
 		if err != nil {
 			return nil, SearchQueryPageResponse{}, err
 		}
@@ -399,6 +464,19 @@ func (c *Client) AllProcessDefinitionInstanceStatistics(ctx context.Context, bod
 	})
 }
 
+// AllProcessDefinitionVariableNames iterates over all pages of [Client.SearchProcessDefinitionVariableNames].
+// body.Page.Limit sets the page size. Iteration stops after the first error.
+func (c *Client) AllProcessDefinitionVariableNames(ctx context.Context, processDefinitionKey ProcessDefinitionKey, body ProcessDefinitionVariableNameSearchQuery, opts ...CallOption) iter.Seq2[ProcessDefinitionVariableNameSearchResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]ProcessDefinitionVariableNameSearchResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchProcessDefinitionVariableNames(ctx, processDefinitionKey, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
 // AllProcessDefinitionInstanceVersionStatistics iterates over all pages of
 // [Client.GetProcessDefinitionInstanceVersionStatistics]. body.Page.Limit sets the page size. Iteration stops after the
 // first error.
@@ -432,6 +510,19 @@ func (c *Client) AllProcessInstanceIncidents(ctx context.Context, processInstanc
 	return pagesOf(body.Page, func(page Page) ([]IncidentResult, SearchQueryPageResponse, error) {
 		body.Page = page
 		found, err := c.SearchProcessInstanceIncidents(ctx, processInstanceKey, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
+// AllResources iterates over all pages of [Client.SearchResources]. body.Page.Limit sets the page size. Iteration stops
+// after the first error.
+func (c *Client) AllResources(ctx context.Context, body ResourceSearchQuery, opts ...CallOption) iter.Seq2[ResourceResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]ResourceResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchResources(ctx, body, opts...)
 		if err != nil {
 			return nil, SearchQueryPageResponse{}, err
 		}

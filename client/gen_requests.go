@@ -20,6 +20,219 @@ type AdHocSubProcessActivateActivityReference struct {
 	Variables Object `json:"variables,omitzero"`
 }
 
+// AgentDefinitionFilter is the filter of [Client.SearchAgentDefinitions]. All conditions that are set must match.
+type AgentDefinitionFilter struct {
+	AgentDefinitionKey          Filter[AgentDefinitionKey]   `json:"agentDefinitionKey,omitzero"`
+	AgentType                   Filter[AgentDefinitionType]  `json:"agentType,omitzero"`
+	Name                        Filter[string]               `json:"name,omitzero"`
+	ElementID                   Filter[string]               `json:"elementId,omitzero"`
+	ProcessDefinitionID         Filter[string]               `json:"processDefinitionId,omitzero"`
+	ProcessDefinitionKey        Filter[ProcessDefinitionKey] `json:"processDefinitionKey,omitzero"`
+	ProcessDefinitionVersion    Filter[int]                  `json:"processDefinitionVersion,omitzero"`
+	ProcessDefinitionVersionTag Filter[string]               `json:"processDefinitionVersionTag,omitzero"`
+	TenantID                    Filter[string]               `json:"tenantId,omitzero"`
+}
+
+// AgentDefinitionSearchQuery is the request body of [Client.SearchAgentDefinitions].
+type AgentDefinitionSearchQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The sort criteria, in order of precedence.
+	Sort []Sort[AgentDefinitionSortField] `json:"sort,omitzero"`
+	// The search conditions, all of which must match.
+	Filter AgentDefinitionFilter `json:"filter,omitzero"`
+}
+
+// AgentInstanceCreationRequest is the request body of [Client.CreateAgentInstance].
+type AgentInstanceCreationRequest struct {
+	ElementInstanceKey ElementInstanceKey `json:"elementInstanceKey"`
+	JobKey             JobKey             `json:"jobKey"`
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string                     `json:"jobLeaseToken"`
+	History       []AgentInstanceHistoryItem `json:"history,omitzero"`
+}
+
+// AgentInstanceFilter is the filter of [Client.SearchAgentInstances]. All conditions that are set must match.
+type AgentInstanceFilter struct {
+	AgentInstanceKey   Filter[AgentInstanceKey]    `json:"agentInstanceKey,omitzero"`
+	AgentDefinitionKey Filter[AgentDefinitionKey]  `json:"agentDefinitionKey,omitzero"`
+	Status             Filter[AgentInstanceStatus] `json:"status,omitzero"`
+	ElementID          Filter[string]              `json:"elementId,omitzero"`
+	ProcessInstanceKey Filter[ProcessInstanceKey]  `json:"processInstanceKey,omitzero"`
+	// The root instance of the call hierarchy; null if unknown.
+	RootProcessInstanceKey      Filter[ProcessInstanceKey]   `json:"rootProcessInstanceKey,omitzero"`
+	ProcessDefinitionKey        Filter[ProcessDefinitionKey] `json:"processDefinitionKey,omitzero"`
+	TenantID                    Filter[string]               `json:"tenantId,omitzero"`
+	CreationDate                Filter[time.Time]            `json:"creationDate,omitzero"`
+	LastUpdatedDate             Filter[time.Time]            `json:"lastUpdatedDate,omitzero"`
+	CompletionDate              Filter[time.Time]            `json:"completionDate,omitzero"`
+	ElementInstanceKeys         []Filter[ElementInstanceKey] `json:"elementInstanceKeys,omitzero"`
+	ProcessDefinitionID         Filter[string]               `json:"processDefinitionId,omitzero"`
+	ProcessDefinitionVersion    Filter[int]                  `json:"processDefinitionVersion,omitzero"`
+	ProcessDefinitionVersionTag Filter[string]               `json:"processDefinitionVersionTag,omitzero"`
+}
+
+// AgentInstanceHistoryFilter is the filter of [Client.SearchAgentInstanceHistory]. All conditions that are set must
+// match.
+type AgentInstanceHistoryFilter struct {
+	HistoryItemKey     Filter[AgentHistoryItemKey]      `json:"historyItemKey,omitzero"`
+	Role               Filter[AgentInstanceHistoryRole] `json:"role,omitzero"`
+	ElementInstanceKey Filter[ElementInstanceKey]       `json:"elementInstanceKey,omitzero"`
+	JobKey             Filter[JobKey]                   `json:"jobKey,omitzero"`
+	// The number of the agent's loop iteration.
+	LoopIteration Filter[int] `json:"loopIteration,omitzero"`
+	// PENDING until the job ends; then COMMITTED if the job completed under the item's lease, otherwise DISCARDED.
+	CommitStatus Filter[AgentInstanceHistoryCommitStatus] `json:"commitStatus,omitzero"`
+	ProducedAt   Filter[time.Time]                        `json:"producedAt,omitzero"`
+}
+
+// AgentInstanceHistoryItem is used in [AgentInstanceCreationRequest.History].
+type AgentInstanceHistoryItem struct {
+	// An id chosen by the worker, unique within the agent instance, so that reports can be retried.
+	HistoryItemID string `json:"historyItemId"`
+	// The number of the agent's loop iteration.
+	LoopIteration int                                     `json:"loopIteration"`
+	Role          AgentInstanceHistoryRole                `json:"role"`
+	Content       []AgentInstanceMessageContent           `json:"content,omitzero"`
+	ToolCalls     []AgentInstanceToolCall                 `json:"toolCalls,omitzero"`
+	Metrics       *AgentInstanceHistoryItemMetricsRequest `json:"metrics,omitzero"`
+	ProducedAt    time.Time                               `json:"producedAt"`
+	Tools         []AgentTool                             `json:"tools,omitzero"`
+	Model         string                                  `json:"model,omitzero"`
+	Provider      string                                  `json:"provider,omitzero"`
+	// The limits that the worker applies; -1 means none. The engine does not enforce them.
+	Limits       *AgentInstanceLimits          `json:"limits,omitzero"`
+	SystemPrompt []AgentInstanceMessageContent `json:"systemPrompt,omitzero"`
+}
+
+// AgentInstanceHistoryItemMetricsRequest is used in [AgentInstanceHistoryItem.Metrics].
+type AgentInstanceHistoryItemMetricsRequest struct {
+	InputTokens             Nullable[int64] `json:"inputTokens,omitzero"`
+	OutputTokens            Nullable[int64] `json:"outputTokens,omitzero"`
+	DurationMs              Nullable[int64] `json:"durationMs,omitzero"`
+	ReasoningTokenCount     Nullable[int64] `json:"reasoningTokenCount,omitzero"`
+	CacheCreationTokenCount Nullable[int64] `json:"cacheCreationTokenCount,omitzero"`
+	CacheReadTokenCount     Nullable[int64] `json:"cacheReadTokenCount,omitzero"`
+}
+
+// AgentInstanceHistorySearchQuery is the request body of [Client.SearchAgentInstanceHistory].
+type AgentInstanceHistorySearchQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The sort criteria, in order of precedence.
+	Sort []Sort[AgentInstanceHistorySortField] `json:"sort,omitzero"`
+	// The search conditions, all of which must match.
+	Filter AgentInstanceHistoryFilter `json:"filter,omitzero"`
+}
+
+// AgentInstanceLimits is used in [AgentInstanceHistoryItem.Limits].
+type AgentInstanceLimits struct {
+	MaxModelCalls int   `json:"maxModelCalls"`
+	MaxToolCalls  int   `json:"maxToolCalls"`
+	MaxTokens     int64 `json:"maxTokens"`
+}
+
+// AgentInstanceMessageContent is used in [AgentInstanceHistoryItem.Content]. It is one of [AgentInstanceTextContent],
+// [AgentInstanceDocumentContent] or [AgentInstanceObjectContent].
+type AgentInstanceMessageContent interface {
+	isAgentInstanceMessageContent()
+}
+
+// AgentInstanceTextContent is a variant of AgentInstanceMessageContent.
+type AgentInstanceTextContent struct {
+	Text string `json:"text"`
+}
+
+func (AgentInstanceTextContent) isAgentInstanceMessageContent() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v AgentInstanceTextContent) MarshalJSON() ([]byte, error) {
+	type plain AgentInstanceTextContent
+	return json.Marshal(struct {
+		Choice string `json:"contentType"`
+		plain
+	}{"TEXT", plain(v)})
+}
+
+// AgentInstanceDocumentContent is a variant of AgentInstanceMessageContent.
+type AgentInstanceDocumentContent struct {
+	DocumentReference DocumentReference `json:"documentReference"`
+}
+
+func (AgentInstanceDocumentContent) isAgentInstanceMessageContent() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v AgentInstanceDocumentContent) MarshalJSON() ([]byte, error) {
+	type plain AgentInstanceDocumentContent
+	return json.Marshal(struct {
+		Choice string `json:"contentType"`
+		plain
+	}{"DOCUMENT", plain(v)})
+}
+
+// AgentInstanceObjectContent is a variant of AgentInstanceMessageContent.
+type AgentInstanceObjectContent struct {
+	Object Value `json:"object"`
+}
+
+func (AgentInstanceObjectContent) isAgentInstanceMessageContent() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v AgentInstanceObjectContent) MarshalJSON() ([]byte, error) {
+	type plain AgentInstanceObjectContent
+	return json.Marshal(struct {
+		Choice string `json:"contentType"`
+		plain
+	}{"OBJECT", plain(v)})
+}
+
+func (UnknownVariant) isAgentInstanceMessageContent() {}
+
+func decodeAgentInstanceMessageContent(data json.RawMessage) (AgentInstanceMessageContent, error) {
+	variant, err := readVariant(data, "contentType")
+	switch variant.Type {
+	case "TEXT":
+		return decodeAs[AgentInstanceTextContent](data)
+	case "DOCUMENT":
+		return decodeAs[AgentInstanceDocumentContent](data)
+	case "OBJECT":
+		return decodeAs[AgentInstanceObjectContent](data)
+	}
+	return variant, err
+}
+
+// AgentInstanceSearchQuery is the request body of [Client.SearchAgentInstances].
+type AgentInstanceSearchQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The sort criteria, in order of precedence.
+	Sort []Sort[AgentInstanceSortField] `json:"sort,omitzero"`
+	// The search conditions, all of which must match.
+	Filter AgentInstanceFilter `json:"filter,omitzero"`
+}
+
+// AgentInstanceToolCall is used in [AgentInstanceHistoryItem.ToolCalls].
+type AgentInstanceToolCall struct {
+	ToolCallID string           `json:"toolCallId"`
+	ToolName   string           `json:"toolName"`
+	ElementID  Nullable[string] `json:"elementId"`
+	Arguments  Object           `json:"arguments"`
+}
+
+// AgentInstanceUpdateRequest is the request body of [Client.UpdateAgentInstance].
+type AgentInstanceUpdateRequest struct {
+	ElementInstanceKey ElementInstanceKey             `json:"elementInstanceKey"`
+	Status             Opt[AgentInstanceUpdateStatus] `json:"status,omitzero"`
+	JobKey             JobKey                         `json:"jobKey"`
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string                     `json:"jobLeaseToken"`
+	History       []AgentInstanceHistoryItem `json:"history,omitzero"`
+}
+
+// AgentTool is used in [AgentInstanceHistoryItem.Tools].
+type AgentTool struct {
+	Name        string           `json:"name"`
+	Description Nullable[string] `json:"description"`
+	ElementID   Nullable[string] `json:"elementId"`
+}
+
 // AncestorScopeInstruction is the scope in which to activate, when there may be several: a given one, the source's
 // parent, or whichever can be inferred. It is one of [DirectAncestorKeyInstruction], [InferredAncestorKeyInstruction]
 // or [UseSourceParentKeyInstruction].
@@ -109,6 +322,10 @@ type AuditLogFilter struct {
 	RelatedEntityKey  Filter[AuditLogEntityKey]  `json:"relatedEntityKey,omitzero"`
 	RelatedEntityType Filter[AuditLogEntityType] `json:"relatedEntityType,omitzero"`
 	EntityDescription Filter[string]             `json:"entityDescription,omitzero"`
+	// MCP if an MCP tool issued the command.
+	InboundChannelType Filter[string] `json:"inboundChannelType,omitzero"`
+	// The name of the MCP tool that issued the command.
+	InboundChannelToolName Filter[string] `json:"inboundChannelToolName,omitzero"`
 }
 
 // AuditLogSearchQueryRequest is the request body of [Client.SearchAuditLogs].
@@ -120,7 +337,7 @@ type AuditLogSearchQueryRequest struct {
 	Filter AuditLogFilter `json:"filter,omitzero"`
 }
 
-// AuthorizationFilter is the filter of [Client.SearchAuthorizations]. All conditions that are set must match.
+// AuthorizationFilter is the filter of [Client.SearchOwnAuthorizations]. All conditions that are set must match.
 type AuthorizationFilter struct {
 	// The username, or the id of the client, role, group or mapping rule.
 	OwnerID               string       `json:"ownerId,omitzero"`
@@ -162,7 +379,7 @@ type AuthorizationPropertyBasedRequest struct {
 
 func (AuthorizationPropertyBasedRequest) isAuthorizationRequest() {}
 
-// AuthorizationSearchQuery is the request body of [Client.SearchAuthorizations].
+// AuthorizationSearchQuery is the request body of [Client.SearchOwnAuthorizations].
 type AuthorizationSearchQuery struct {
 	Page Page `json:"page,omitzero"`
 	// The sort criteria, in order of precedence.
@@ -177,7 +394,9 @@ type BaseProcessInstanceFilterFields struct {
 	EndDate   Filter[time.Time]            `json:"endDate,omitzero"`
 	State     Filter[ProcessInstanceState] `json:"state,omitzero"`
 	// Whether it has an active incident.
-	HasIncident        Opt[bool]                     `json:"hasIncident,omitzero"`
+	HasIncident Opt[bool] `json:"hasIncident,omitzero"`
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate      Filter[time.Time]             `json:"suspendedDate,omitzero"`
 	TenantID           Filter[string]                `json:"tenantId,omitzero"`
 	Variables          []VariableValueFilterProperty `json:"variables,omitzero"`
 	ProcessInstanceKey Filter[ProcessInstanceKey]    `json:"processInstanceKey,omitzero"`
@@ -266,6 +485,22 @@ type ClockPinRequest struct {
 	Timestamp Instant `json:"timestamp"`
 }
 
+// ClusterRebalanceRequest is the request body of [Client.TriggerClusterRebalance].
+type ClusterRebalanceRequest struct {
+	ReplicationLagThreshold Opt[int64] `json:"replicationLagThreshold,omitzero"`
+	ReplicationTimeout      string     `json:"replicationTimeout,omitzero"`
+	MaxTransferAttempts     int        `json:"maxTransferAttempts,omitzero"`
+	LeaderWaitTimeout       string     `json:"leaderWaitTimeout,omitzero"`
+}
+
+// ClusterRestoreRequest is the request body of [Client.RestoreAsClusterAdmin].
+type ClusterRestoreRequest struct {
+	From      time.Time                 `json:"from,omitzero"`
+	To        time.Time                 `json:"to,omitzero"`
+	BackupIDs []int64                   `json:"backupIds,omitzero"`
+	Overrides map[string]RestoreRequest `json:"overrides,omitzero"`
+}
+
 // ClusterVariableSearchQueryFilterRequest is the filter of [Client.SearchClusterVariables]. All conditions that are set
 // must match.
 type ClusterVariableSearchQueryFilterRequest struct {
@@ -274,7 +509,9 @@ type ClusterVariableSearchQueryFilterRequest struct {
 	Scope    Filter[ClusterVariableScope] `json:"scope,omitzero"`
 	TenantID Filter[string]               `json:"tenantId,omitzero"`
 	// Whether the value was truncated. Get the variable to read the full value.
-	IsTruncated Opt[bool] `json:"isTruncated,omitzero"`
+	IsTruncated Opt[bool]                   `json:"isTruncated,omitzero"`
+	Metadata    map[string]Filter[Value]    `json:"metadata,omitzero"`
+	Kind        Filter[ClusterVariableKind] `json:"kind,omitzero"`
 }
 
 // ClusterVariableSearchQueryRequest is the request body of [Client.SearchClusterVariables].
@@ -296,6 +533,7 @@ type ConditionalEvaluationInstruction struct {
 // CorrelatedMessageSubscriptionFilter is the filter of [Client.SearchCorrelatedMessageSubscriptions]. All conditions
 // that are set must match.
 type CorrelatedMessageSubscriptionFilter struct {
+	BusinessID Filter[string] `json:"businessId,omitzero"`
 	// The value that matches a message to a subscription.
 	CorrelationKey     Filter[string]             `json:"correlationKey,omitzero"`
 	CorrelationTime    Filter[time.Time]          `json:"correlationTime,omitzero"`
@@ -326,6 +564,10 @@ type CreateClusterVariableRequest struct {
 	Name string `json:"name"`
 	// Any JSON value.
 	Value Value `json:"value"`
+	// Up to 100 strings or numbers to search by. Expressions cannot read them.
+	Metadata map[string]Value `json:"metadata,omitzero"`
+	// SECRET_REFERENCE if the value may contain secret references. The default is JSON.
+	Kind ClusterVariableKind `json:"kind,omitzero"`
 }
 
 // CreateDeploymentRequest is a create deployment request. It is sent as multipart/form-data; files are streamed.
@@ -472,6 +714,7 @@ type DecisionInstanceFilter struct {
 	DecisionEvaluationKey         DecisionEvaluationKey                 `json:"decisionEvaluationKey,omitzero"`
 	ProcessDefinitionKey          ProcessDefinitionKey                  `json:"processDefinitionKey,omitzero"`
 	ProcessInstanceKey            ProcessInstanceKey                    `json:"processInstanceKey,omitzero"`
+	BusinessID                    Filter[string]                        `json:"businessId,omitzero"`
 	DecisionDefinitionKey         Filter[DecisionDefinitionKey]         `json:"decisionDefinitionKey,omitzero"`
 	ElementInstanceKey            Filter[ElementInstanceKey]            `json:"elementInstanceKey,omitzero"`
 	RootDecisionDefinitionKey     Filter[DecisionDefinitionKey]         `json:"rootDecisionDefinitionKey,omitzero"`
@@ -535,13 +778,61 @@ type DocumentMetadata struct {
 	CustomProperties Object `json:"customProperties,omitzero"`
 }
 
+// DocumentMetadataResponse is used in [DocumentReference.Metadata].
+type DocumentMetadataResponse struct {
+	ContentType string `json:"contentType"`
+	FileName    string `json:"fileName"`
+	// When it stops being available; never when null.
+	ExpiresAt Nullable[time.Time] `json:"expiresAt"`
+	// In bytes.
+	Size                int64                        `json:"size"`
+	ProcessDefinitionID Nullable[string]             `json:"processDefinitionId"`
+	ProcessInstanceKey  Nullable[ProcessInstanceKey] `json:"processInstanceKey"`
+	// Caller-defined metadata of the file.
+	CustomProperties Object `json:"customProperties"`
+}
+
+// DocumentReference is the response of [Client.CreateDocument].
+type DocumentReference struct {
+	// Marks the object as a document reference.
+	CamundaDocumentType DocumentReferenceCamundaDocumentType `json:"camunda.document.type"`
+	// The store that has the file.
+	StoreID    string `json:"storeId"`
+	DocumentID string `json:"documentId"`
+	// The hash of the content.
+	ContentHash Nullable[string]         `json:"contentHash"`
+	Metadata    DocumentMetadataResponse `json:"metadata"`
+}
+
 // ElementInstanceFilter is the filter of [Client.SearchElementInstances]. All conditions that are set must match.
 type ElementInstanceFilter struct {
 	ProcessDefinitionID string                       `json:"processDefinitionId,omitzero"`
 	State               Filter[ElementInstanceState] `json:"state,omitzero"`
 	Type                ElementInstanceType          `json:"type,omitzero"`
-	ElementID           string                       `json:"elementId,omitzero"`
-	ElementName         string                       `json:"elementName,omitzero"`
+	ElementID           Filter[string]               `json:"elementId,omitzero"`
+	ElementName         Filter[string]               `json:"elementName,omitzero"`
+	// Whether it has an active incident.
+	HasIncident          Opt[bool]            `json:"hasIncident,omitzero"`
+	TenantID             string               `json:"tenantId,omitzero"`
+	ElementInstanceKey   ElementInstanceKey   `json:"elementInstanceKey,omitzero"`
+	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey,omitzero"`
+	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey,omitzero"`
+	IncidentKey          IncidentKey          `json:"incidentKey,omitzero"`
+	StartDate            Filter[time.Time]    `json:"startDate,omitzero"`
+	EndDate              Filter[time.Time]    `json:"endDate,omitzero"`
+	// The scope an element instance runs in.
+	ElementInstanceScopeKey ScopeKey `json:"elementInstanceScopeKey,omitzero"`
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []ElementInstanceFilterFields `json:"$or,omitzero"`
+}
+
+// ElementInstanceFilterFields is used in [ElementInstanceFilter.Or].
+type ElementInstanceFilterFields struct {
+	ProcessDefinitionID string                       `json:"processDefinitionId,omitzero"`
+	State               Filter[ElementInstanceState] `json:"state,omitzero"`
+	Type                ElementInstanceType          `json:"type,omitzero"`
+	ElementID           Filter[string]               `json:"elementId,omitzero"`
+	ElementName         Filter[string]               `json:"elementName,omitzero"`
 	// Whether it has an active incident.
 	HasIncident          Opt[bool]            `json:"hasIncident,omitzero"`
 	TenantID             string               `json:"tenantId,omitzero"`
@@ -564,12 +855,36 @@ type ElementInstanceSearchQuery struct {
 	Filter ElementInstanceFilter `json:"filter,omitzero"`
 }
 
+// ElementInstanceWaitStateFilter is the filter of [Client.SearchElementInstanceWaitStates]. All conditions that are set
+// must match.
+type ElementInstanceWaitStateFilter struct {
+	ElementInstanceKey Filter[ElementInstanceKey] `json:"elementInstanceKey,omitzero"`
+	ProcessInstanceKey Filter[ProcessInstanceKey] `json:"processInstanceKey,omitzero"`
+	// The root instance of the call hierarchy; null if unknown.
+	RootProcessInstanceKey Filter[ProcessInstanceKey]   `json:"rootProcessInstanceKey,omitzero"`
+	ElementID              Filter[string]               `json:"elementId,omitzero"`
+	ElementType            Filter[WaitStateElementType] `json:"elementType,omitzero"`
+	WaitStateType          Filter[WaitStateType]        `json:"waitStateType,omitzero"`
+}
+
+// ElementInstanceWaitStateQuery is the request body of [Client.SearchElementInstanceWaitStates].
+type ElementInstanceWaitStateQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The sort criteria, in order of precedence.
+	Sort []Sort[ElementInstanceWaitStateSortField] `json:"sort,omitzero"`
+	// The search conditions, all of which must match.
+	Filter ElementInstanceWaitStateFilter `json:"filter,omitzero"`
+}
+
 // ExpressionEvaluationRequest is the request body of [Client.EvaluateExpression].
 type ExpressionEvaluationRequest struct {
 	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string `json:"expression"`
 	TenantID   string `json:"tenantId,omitzero"`
-	Variables  Object `json:"variables,omitzero"`
+	// An active process or element instance whose variables the expression can read. The request's variables take
+	// precedence.
+	ScopeKey  ScopeKey `json:"scopeKey,omitzero"`
+	Variables Object   `json:"variables,omitzero"`
 }
 
 // GlobalTaskListenerSearchQueryFilterRequest is the filter of [Client.SearchGlobalTaskListeners]. All conditions that
@@ -605,7 +920,15 @@ type GroupCreateRequest struct {
 // GroupFilter is the filter of [Client.SearchGroups]. All conditions that are set must match.
 type GroupFilter struct {
 	GroupID Filter[string] `json:"groupId,omitzero"`
-	Name    string         `json:"name,omitzero"`
+	Name    Filter[string] `json:"name,omitzero"`
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []GroupFilterFields `json:"$or,omitzero"`
+}
+
+// GroupFilterFields is used in [GroupFilter.Or].
+type GroupFilterFields struct {
+	GroupID Filter[string] `json:"groupId,omitzero"`
+	Name    Filter[string] `json:"name,omitzero"`
 }
 
 // GroupSearchQueryRequest is the request body of [Client.SearchGroups].
@@ -695,15 +1018,28 @@ type JobActivationRequest struct {
 	TenantIDs []string `json:"tenantIds,omitzero"`
 	// Default: PROVIDED.
 	TenantFilter TenantFilterEnum `json:"tenantFilter,omitzero"`
+	// Whether each activated job gets a lease token. A job that was leased once is only activated with a lease again.
+	WithLease Nullable[bool] `json:"withLease,omitzero"`
 }
 
 func (v JobActivationRequest) waits() time.Duration { return time.Duration(v.RequestTimeout) }
+
+// JobBatchUpdateRequest is the request body of [Client.UpdateJobsBatchOperation].
+type JobBatchUpdateRequest struct {
+	// The search conditions, all of which must match.
+	Filter    JobFilter    `json:"filter"`
+	Changeset JobChangeset `json:"changeset"`
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference int64 `json:"operationReference,omitzero"`
+}
 
 // JobChangeset holds changes to a job; at least one is needed.
 type JobChangeset struct {
 	Retries Nullable[int] `json:"retries,omitzero"`
 	// The new lock duration from now.
 	Timeout Nullable[Duration] `json:"timeout,omitzero"`
+	// The new priority: any 32-bit integer, higher first.
+	Priority Nullable[int] `json:"priority,omitzero"`
 }
 
 // JobCompletionRequest is the request body of [Client.CompleteJob].
@@ -711,6 +1047,10 @@ type JobCompletionRequest struct {
 	// The result variables of the job.
 	Variables Object    `json:"variables,omitzero"`
 	Result    JobResult `json:"result,omitzero"`
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string `json:"jobLeaseToken,omitzero"`
+	// Assigned to the process instance together with the completion. If the assignment is rejected, the job stays open.
+	BusinessID string `json:"businessId,omitzero"`
 }
 
 // JobErrorRequest is the request body of [Client.ThrowJobError].
@@ -720,6 +1060,8 @@ type JobErrorRequest struct {
 	ErrorMessage string `json:"errorMessage,omitzero"`
 	// Variables to set where the error is caught.
 	Variables Object `json:"variables,omitzero"`
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string `json:"jobLeaseToken,omitzero"`
 }
 
 // JobErrorStatisticsFilter is the filter of [Client.GetJobErrorStatistics]. All conditions that are set must match.
@@ -747,6 +1089,8 @@ type JobFailRequest struct {
 	RetryBackOff Duration `json:"retryBackOff,omitzero"`
 	// Variables to set at the job's element.
 	Variables Object `json:"variables,omitzero"`
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string `json:"jobLeaseToken,omitzero"`
 }
 
 // JobFilter is the filter of [Client.SearchJobs]. All conditions that are set must match.
@@ -763,10 +1107,12 @@ type JobFilter struct {
 	// Whether the job failed before and may be tried again.
 	HasFailedWithRetriesLeft Opt[bool] `json:"hasFailedWithRetriesLeft,omitzero"`
 	// Whether a task listener denied the transition.
-	IsDenied             Nullable[bool]               `json:"isDenied,omitzero"`
-	JobKey               Filter[JobKey]               `json:"jobKey,omitzero"`
-	Kind                 Filter[JobKind]              `json:"kind,omitzero"`
-	ListenerEventType    Filter[JobListenerEventType] `json:"listenerEventType,omitzero"`
+	IsDenied          Nullable[bool]               `json:"isDenied,omitzero"`
+	JobKey            Filter[JobKey]               `json:"jobKey,omitzero"`
+	Kind              Filter[JobKind]              `json:"kind,omitzero"`
+	ListenerEventType Filter[JobListenerEventType] `json:"listenerEventType,omitzero"`
+	// The job's priority.
+	Priority             Filter[int]                  `json:"priority,omitzero"`
 	ProcessDefinitionID  Filter[string]               `json:"processDefinitionId,omitzero"`
 	ProcessDefinitionKey Filter[ProcessDefinitionKey] `json:"processDefinitionKey,omitzero"`
 	ProcessInstanceKey   Filter[ProcessInstanceKey]   `json:"processInstanceKey,omitzero"`
@@ -892,6 +1238,8 @@ type JobUpdateRequest struct {
 	Changeset JobChangeset `json:"changeset"`
 	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string `json:"jobLeaseToken,omitzero"`
 }
 
 // JobWorkerStatisticsFilter is the filter of [Client.GetJobWorkerStatistics]. All conditions that are set must match.
@@ -932,9 +1280,21 @@ type MappingRuleFilter struct {
 	// The name of the token claim.
 	ClaimName string `json:"claimName,omitzero"`
 	// The value the claim must have.
-	ClaimValue    string `json:"claimValue,omitzero"`
-	Name          string `json:"name,omitzero"`
-	MappingRuleID string `json:"mappingRuleId,omitzero"`
+	ClaimValue    string         `json:"claimValue,omitzero"`
+	Name          Filter[string] `json:"name,omitzero"`
+	MappingRuleID Filter[string] `json:"mappingRuleId,omitzero"`
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []MappingRuleFilterFields `json:"$or,omitzero"`
+}
+
+// MappingRuleFilterFields is used in [MappingRuleFilter.Or].
+type MappingRuleFilterFields struct {
+	// The name of the token claim.
+	ClaimName string `json:"claimName,omitzero"`
+	// The value the claim must have.
+	ClaimValue    string         `json:"claimValue,omitzero"`
+	Name          Filter[string] `json:"name,omitzero"`
+	MappingRuleID Filter[string] `json:"mappingRuleId,omitzero"`
 }
 
 // MappingRuleSearchQueryRequest is the request body of [Client.SearchMappingRulesForGroup].
@@ -953,6 +1313,9 @@ type MessageCorrelationRequest struct {
 	CorrelationKey string `json:"correlationKey,omitzero"`
 	Variables      Object `json:"variables,omitzero"`
 	TenantID       string `json:"tenantId,omitzero"`
+	// The business id of the instance that the message starts. Running instances receive the message only if they have this
+	// id.
+	BusinessID string `json:"businessId,omitzero"`
 }
 
 // MessagePublicationRequest is the request body of [Client.PublishMessage].
@@ -966,6 +1329,9 @@ type MessagePublicationRequest struct {
 	MessageID string `json:"messageId,omitzero"`
 	Variables Object `json:"variables,omitzero"`
 	TenantID  string `json:"tenantId,omitzero"`
+	// The business id of the instance that the message starts. Running instances receive the message only if they have this
+	// id.
+	BusinessID string `json:"businessId,omitzero"`
 }
 
 // MessageSubscriptionFilter is the filter of [Client.SearchMessageSubscriptions]. All conditions that are set must
@@ -981,8 +1347,15 @@ type MessageSubscriptionFilter struct {
 	LastUpdatedDate          Filter[time.Time]                `json:"lastUpdatedDate,omitzero"`
 	MessageName              Filter[string]                   `json:"messageName,omitzero"`
 	// The value that matches a message to a subscription.
-	CorrelationKey Filter[string] `json:"correlationKey,omitzero"`
-	TenantID       Filter[string] `json:"tenantId,omitzero"`
+	CorrelationKey           Filter[string]                  `json:"correlationKey,omitzero"`
+	TenantID                 Filter[string]                  `json:"tenantId,omitzero"`
+	MessageSubscriptionType  Filter[MessageSubscriptionType] `json:"messageSubscriptionType,omitzero"`
+	ProcessDefinitionName    Filter[string]                  `json:"processDefinitionName,omitzero"`
+	ProcessDefinitionVersion Filter[int]                     `json:"processDefinitionVersion,omitzero"`
+	ToolName                 Filter[string]                  `json:"toolName,omitzero"`
+	// The element's extension property inbound.type.
+	InboundConnectorType Filter[string] `json:"inboundConnectorType,omitzero"`
+	BusinessID           Filter[string] `json:"businessId,omitzero"`
 }
 
 // MessageSubscriptionSearchQuery is the request body of [Client.SearchMessageSubscriptions].
@@ -1078,7 +1451,9 @@ type ProcessDefinitionStatisticsFilter struct {
 	EndDate   Filter[time.Time]            `json:"endDate,omitzero"`
 	State     Filter[ProcessInstanceState] `json:"state,omitzero"`
 	// Whether it has an active incident.
-	HasIncident        Opt[bool]                     `json:"hasIncident,omitzero"`
+	HasIncident Opt[bool] `json:"hasIncident,omitzero"`
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate      Filter[time.Time]             `json:"suspendedDate,omitzero"`
 	TenantID           Filter[string]                `json:"tenantId,omitzero"`
 	Variables          []VariableValueFilterProperty `json:"variables,omitzero"`
 	ProcessInstanceKey Filter[ProcessInstanceKey]    `json:"processInstanceKey,omitzero"`
@@ -1106,6 +1481,24 @@ type ProcessDefinitionStatisticsFilter struct {
 	Or []BaseProcessInstanceFilterFields `json:"$or,omitzero"`
 }
 
+// ProcessDefinitionVariableNameFilter is the filter of [Client.SearchProcessDefinitionVariableNames]. All conditions
+// that are set must match.
+type ProcessDefinitionVariableNameFilter struct {
+	Name Filter[string] `json:"name,omitzero"`
+}
+
+// ProcessDefinitionVariableNameSearchQuery is the request body of [Client.SearchProcessDefinitionVariableNames].
+type ProcessDefinitionVariableNameSearchQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The search conditions, all of which must match.
+	Filter ProcessDefinitionVariableNameFilter `json:"filter,omitzero"`
+}
+
+// ProcessInstanceBusinessIDAssignmentInstruction is the request body of [Client.AssignProcessInstanceBusinessID].
+type ProcessInstanceBusinessIDAssignmentInstruction struct {
+	BusinessID string `json:"businessId"`
+}
+
 // ProcessInstanceCancellationBatchOperationRequest is the request body of
 // [Client.CancelProcessInstancesBatchOperation].
 type ProcessInstanceCancellationBatchOperationRequest struct {
@@ -1116,7 +1509,8 @@ type ProcessInstanceCancellationBatchOperationRequest struct {
 }
 
 // ProcessInstanceCreationInstruction is a request to start a process instance, by process id or definition key. It is
-// one of [ProcessInstanceCreationInstructionByKey] or [ProcessInstanceCreationInstructionByID].
+// one of [ProcessInstanceCreationInstructionByKey], [ProcessInstanceCreationInstructionByID] or
+// [ProcessInstanceCreationInstructionByVersionTag].
 type ProcessInstanceCreationInstruction interface {
 	isProcessInstanceCreationInstruction()
 	inTenant(*Client) ProcessInstanceCreationInstruction
@@ -1190,6 +1584,40 @@ func (v ProcessInstanceCreationInstructionByID) waits() time.Duration {
 	return time.Duration(v.RequestTimeout)
 }
 
+// ProcessInstanceCreationInstructionByVersionTag is a variant of ProcessInstanceCreationInstruction.
+type ProcessInstanceCreationInstructionByVersionTag struct {
+	ProcessDefinitionID string `json:"processDefinitionId"`
+	// Selects the most recently deployed version with this tag.
+	ProcessDefinitionVersionTag string `json:"processDefinitionVersionTag"`
+	Variables                   Object `json:"variables,omitzero"`
+	TenantID                    string `json:"tenantId,omitzero"`
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference int64 `json:"operationReference,omitzero"`
+	// Elements to start at, instead of the none start event.
+	StartInstructions []ProcessInstanceCreationStartInstruction `json:"startInstructions,omitzero"`
+	// Instructions that apply while the instance runs.
+	RuntimeInstructions []ProcessInstanceCreationRuntimeInstruction `json:"runtimeInstructions,omitzero"`
+	// Whether to respond only when the instance has completed.
+	AwaitCompletion bool `json:"awaitCompletion,omitzero"`
+	// The variables to return when awaiting; all of the root scope if omitted.
+	FetchVariables []string `json:"fetchVariables,omitzero"`
+	// How long to wait for the response. Zero selects the server's default.
+	RequestTimeout Duration `json:"requestTimeout,omitzero"`
+	Tags           []string `json:"tags,omitzero"`
+	BusinessID     string   `json:"businessId,omitzero"`
+}
+
+func (ProcessInstanceCreationInstructionByVersionTag) isProcessInstanceCreationInstruction() {}
+
+func (v ProcessInstanceCreationInstructionByVersionTag) inTenant(c *Client) ProcessInstanceCreationInstruction {
+	v.TenantID = c.tenant(v.TenantID)
+	return v
+}
+
+func (v ProcessInstanceCreationInstructionByVersionTag) waits() time.Duration {
+	return time.Duration(v.RequestTimeout)
+}
+
 // ProcessInstanceCreationRuntimeInstruction is an instruction that applies while the instance runs. The only variant is
 // [ProcessInstanceCreationTerminateInstruction].
 type ProcessInstanceCreationRuntimeInstruction interface {
@@ -1232,7 +1660,9 @@ type ProcessInstanceFilter struct {
 	EndDate   Filter[time.Time]            `json:"endDate,omitzero"`
 	State     Filter[ProcessInstanceState] `json:"state,omitzero"`
 	// Whether it has an active incident.
-	HasIncident        Opt[bool]                     `json:"hasIncident,omitzero"`
+	HasIncident Opt[bool] `json:"hasIncident,omitzero"`
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate      Filter[time.Time]             `json:"suspendedDate,omitzero"`
 	TenantID           Filter[string]                `json:"tenantId,omitzero"`
 	Variables          []VariableValueFilterProperty `json:"variables,omitzero"`
 	ProcessInstanceKey Filter[ProcessInstanceKey]    `json:"processInstanceKey,omitzero"`
@@ -1271,7 +1701,9 @@ type ProcessInstanceFilterFields struct {
 	EndDate   Filter[time.Time]            `json:"endDate,omitzero"`
 	State     Filter[ProcessInstanceState] `json:"state,omitzero"`
 	// Whether it has an active incident.
-	HasIncident        Opt[bool]                     `json:"hasIncident,omitzero"`
+	HasIncident Opt[bool] `json:"hasIncident,omitzero"`
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate      Filter[time.Time]             `json:"suspendedDate,omitzero"`
 	TenantID           Filter[string]                `json:"tenantId,omitzero"`
 	Variables          []VariableValueFilterProperty `json:"variables,omitzero"`
 	ProcessInstanceKey Filter[ProcessInstanceKey]    `json:"processInstanceKey,omitzero"`
@@ -1406,6 +1838,14 @@ type ProcessInstanceModificationTerminateByKeyInstruction struct {
 func (ProcessInstanceModificationTerminateByKeyInstruction) isProcessInstanceModificationTerminateInstruction() {
 }
 
+// ProcessInstanceResumptionBatchOperationRequest is the request body of [Client.ResumeProcessInstancesBatchOperation].
+type ProcessInstanceResumptionBatchOperationRequest struct {
+	// The search conditions, all of which must match.
+	Filter ProcessInstanceFilter `json:"filter"`
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference int64 `json:"operationReference,omitzero"`
+}
+
 // ProcessInstanceSearchQuery is the request body of [Client.SearchProcessInstances].
 type ProcessInstanceSearchQuery struct {
 	Page Page `json:"page,omitzero"`
@@ -1413,6 +1853,49 @@ type ProcessInstanceSearchQuery struct {
 	Sort []Sort[ProcessInstanceSortField] `json:"sort,omitzero"`
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter,omitzero"`
+}
+
+// ProcessInstanceSuspensionBatchOperationRequest is the request body of [Client.SuspendProcessInstancesBatchOperation].
+type ProcessInstanceSuspensionBatchOperationRequest struct {
+	// The search conditions, all of which must match.
+	Filter ProcessInstanceFilter `json:"filter"`
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference int64 `json:"operationReference,omitzero"`
+}
+
+// ResourceFilter is the filter of [Client.SearchResources]. All conditions that are set must match.
+type ResourceFilter struct {
+	ResourceKey  Filter[ResourceKey] `json:"resourceKey,omitzero"`
+	ResourceName Filter[string]      `json:"resourceName,omitzero"`
+	// The id of a resource, or * for all.
+	ResourceID Filter[string] `json:"resourceId,omitzero"`
+	Version    Filter[int]    `json:"version,omitzero"`
+	// The version tag from the model.
+	VersionTag    Filter[string]        `json:"versionTag,omitzero"`
+	DeploymentKey Filter[DeploymentKey] `json:"deploymentKey,omitzero"`
+	TenantID      string                `json:"tenantId,omitzero"`
+}
+
+// ResourceSearchQuery is the request body of [Client.SearchResources].
+type ResourceSearchQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The sort criteria, in order of precedence.
+	Sort []Sort[ResourceSortField] `json:"sort,omitzero"`
+	// The search conditions, all of which must match.
+	Filter ResourceFilter `json:"filter,omitzero"`
+}
+
+// RestoreRequest is the request body of [Client.Restore].
+type RestoreRequest struct {
+	From      time.Time `json:"from,omitzero"`
+	To        time.Time `json:"to,omitzero"`
+	BackupIDs []int64   `json:"backupIds,omitzero"`
+}
+
+// ResumeProcessInstanceRequest is the request body of [Client.ResumeProcessInstance].
+type ResumeProcessInstanceRequest struct {
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
 // RoleClientSearchQueryRequest is the request body of [Client.SearchClientsForGroup].
@@ -1431,8 +1914,16 @@ type RoleCreateRequest struct {
 
 // RoleFilter is the filter of [Client.SearchRolesForGroup]. All conditions that are set must match.
 type RoleFilter struct {
-	RoleID string `json:"roleId,omitzero"`
-	Name   string `json:"name,omitzero"`
+	RoleID Filter[string] `json:"roleId,omitzero"`
+	Name   Filter[string] `json:"name,omitzero"`
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []RoleFilterFields `json:"$or,omitzero"`
+}
+
+// RoleFilterFields is used in [RoleFilter.Or].
+type RoleFilterFields struct {
+	RoleID Filter[string] `json:"roleId,omitzero"`
+	Name   Filter[string] `json:"name,omitzero"`
 }
 
 // RoleGroupSearchQueryRequest is the request body of [Client.SearchGroupsForRole].
@@ -1462,6 +1953,16 @@ type RoleUserSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
 	// The sort criteria, in order of precedence.
 	Sort []Sort[RoleUserSortField] `json:"sort,omitzero"`
+}
+
+// SecretListRequest is the request body of [Client.ListSecrets].
+type SecretListRequest struct {
+}
+
+// SecretResolveRequest is the request body of [Client.ResolveSecrets].
+type SecretResolveRequest struct {
+	// Secret references, such as camunda.secrets.API_KEY.
+	References []string `json:"references,omitzero"`
 }
 
 // SetVariableRequest is the request body of [Client.CreateElementInstanceVariables].
@@ -1518,6 +2019,22 @@ func (v SourceElementInstanceKeyInstruction) MarshalJSON() ([]byte, error) {
 	}{"byKey", plain(v)})
 }
 
+// SuspendProcessInstanceRequest is the request body of [Client.SuspendProcessInstance].
+type SuspendProcessInstanceRequest struct {
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference int64 `json:"operationReference,omitzero"`
+}
+
+// TakeHistoryBackupRequest is the request body of [Client.TakeHistoryBackup].
+type TakeHistoryBackupRequest struct {
+	BackupID int64 `json:"backupId"`
+}
+
+// TakeRuntimeBackupRequest is the request body of [Client.TakeRuntimeBackup].
+type TakeRuntimeBackupRequest struct {
+	BackupID int64 `json:"backupId,omitzero"`
+}
+
 // TenantClientSearchQueryRequest is the request body of [Client.SearchClientsForTenant].
 type TenantClientSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
@@ -1571,6 +2088,8 @@ type TenantUserSearchQueryRequest struct {
 type UpdateClusterVariableRequest struct {
 	// Any JSON value.
 	Value Value `json:"value"`
+	// Replaces all metadata. If omitted, the metadata is kept.
+	Metadata map[string]Value `json:"metadata,omitzero"`
 }
 
 // UpdateGlobalTaskListenerRequest is the request body of [Client.UpdateGlobalTaskListener].
@@ -1589,6 +2108,15 @@ type UpdateGlobalTaskListenerRequest struct {
 
 // UserFilter is the filter of [Client.SearchUsers]. All conditions that are set must match.
 type UserFilter struct {
+	Username Filter[string] `json:"username,omitzero"`
+	Name     Filter[string] `json:"name,omitzero"`
+	Email    Filter[string] `json:"email,omitzero"`
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []UserFilterFields `json:"$or,omitzero"`
+}
+
+// UserFilterFields is used in [UserFilter.Or].
+type UserFilterFields struct {
 	Username Filter[string] `json:"username,omitzero"`
 	Name     Filter[string] `json:"name,omitzero"`
 	Email    Filter[string] `json:"email,omitzero"`
@@ -1657,17 +2185,18 @@ type UserTaskEffectiveVariableSearchQueryRequest struct {
 
 // UserTaskFilter is the filter of [Client.SearchUserTasks]. All conditions that are set must match.
 type UserTaskFilter struct {
-	State     Filter[UserTaskState] `json:"state,omitzero"`
-	Assignee  Filter[string]        `json:"assignee,omitzero"`
-	Priority  Filter[int]           `json:"priority,omitzero"`
-	ElementID string                `json:"elementId,omitzero"`
-	Name      Filter[string]        `json:"name,omitzero"`
+	State      Filter[UserTaskState] `json:"state,omitzero"`
+	Assignee   Filter[string]        `json:"assignee,omitzero"`
+	BusinessID Filter[string]        `json:"businessId,omitzero"`
+	Priority   Filter[int]           `json:"priority,omitzero"`
+	ElementID  string                `json:"elementId,omitzero"`
+	Name       Filter[string]        `json:"name,omitzero"`
 	// A group whose members may claim the task.
 	CandidateGroup Filter[string] `json:"candidateGroup,omitzero"`
 	// A user who may claim the task.
 	CandidateUser       Filter[string]    `json:"candidateUser,omitzero"`
 	TenantID            Filter[string]    `json:"tenantId,omitzero"`
-	ProcessDefinitionID string            `json:"processDefinitionId,omitzero"`
+	ProcessDefinitionID Filter[string]    `json:"processDefinitionId,omitzero"`
 	CreationDate        Filter[time.Time] `json:"creationDate,omitzero"`
 	CompletionDate      Filter[time.Time] `json:"completionDate,omitzero"`
 	// When to look at the task again.
@@ -1679,8 +2208,41 @@ type UserTaskFilter struct {
 	// Conditions on local variables of the task.
 	LocalVariables       []VariableValueFilterProperty `json:"localVariables,omitzero"`
 	UserTaskKey          UserTaskKey                   `json:"userTaskKey,omitzero"`
-	ProcessDefinitionKey ProcessDefinitionKey          `json:"processDefinitionKey,omitzero"`
-	ProcessInstanceKey   ProcessInstanceKey            `json:"processInstanceKey,omitzero"`
+	ProcessDefinitionKey Filter[ProcessDefinitionKey]  `json:"processDefinitionKey,omitzero"`
+	ProcessInstanceKey   Filter[ProcessInstanceKey]    `json:"processInstanceKey,omitzero"`
+	ElementInstanceKey   ElementInstanceKey            `json:"elementInstanceKey,omitzero"`
+	Tags                 []string                      `json:"tags,omitzero"`
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []UserTaskFilterFields `json:"$or,omitzero"`
+}
+
+// UserTaskFilterFields is used in [UserTaskFilter.Or].
+type UserTaskFilterFields struct {
+	State      Filter[UserTaskState] `json:"state,omitzero"`
+	Assignee   Filter[string]        `json:"assignee,omitzero"`
+	BusinessID Filter[string]        `json:"businessId,omitzero"`
+	Priority   Filter[int]           `json:"priority,omitzero"`
+	ElementID  string                `json:"elementId,omitzero"`
+	Name       Filter[string]        `json:"name,omitzero"`
+	// A group whose members may claim the task.
+	CandidateGroup Filter[string] `json:"candidateGroup,omitzero"`
+	// A user who may claim the task.
+	CandidateUser       Filter[string]    `json:"candidateUser,omitzero"`
+	TenantID            Filter[string]    `json:"tenantId,omitzero"`
+	ProcessDefinitionID Filter[string]    `json:"processDefinitionId,omitzero"`
+	CreationDate        Filter[time.Time] `json:"creationDate,omitzero"`
+	CompletionDate      Filter[time.Time] `json:"completionDate,omitzero"`
+	// When to look at the task again.
+	FollowUpDate Filter[time.Time] `json:"followUpDate,omitzero"`
+	// When the task is due.
+	DueDate Filter[time.Time] `json:"dueDate,omitzero"`
+	// Conditions on variables of the process instance.
+	ProcessInstanceVariables []VariableValueFilterProperty `json:"processInstanceVariables,omitzero"`
+	// Conditions on local variables of the task.
+	LocalVariables       []VariableValueFilterProperty `json:"localVariables,omitzero"`
+	UserTaskKey          UserTaskKey                   `json:"userTaskKey,omitzero"`
+	ProcessDefinitionKey Filter[ProcessDefinitionKey]  `json:"processDefinitionKey,omitzero"`
+	ProcessInstanceKey   Filter[ProcessInstanceKey]    `json:"processInstanceKey,omitzero"`
 	ElementInstanceKey   ElementInstanceKey            `json:"elementInstanceKey,omitzero"`
 	Tags                 []string                      `json:"tags,omitzero"`
 }

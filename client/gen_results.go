@@ -3,6 +3,7 @@
 package client
 
 import (
+	"encoding/json"
 	"time"
 )
 
@@ -17,9 +18,11 @@ type ActivatedJobResult struct {
 	Worker        string `json:"worker"`
 	Retries       int    `json:"retries"`
 	// When the worker's lock on the job expires, in Unix milliseconds.
-	Deadline             Instant              `json:"deadline"`
-	Variables            Object               `json:"variables"`
-	TenantID             string               `json:"tenantId"`
+	Deadline  Instant `json:"deadline"`
+	Variables Object  `json:"variables"`
+	TenantID  string  `json:"tenantId"`
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID     string               `json:"physicalTenantId"`
 	JobKey               JobKey               `json:"jobKey"`
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
 	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey"`
@@ -30,14 +33,168 @@ type ActivatedJobResult struct {
 	Tags                 []string             `json:"tags,omitzero"`
 	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Nullable[string] `json:"businessId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	JobLeaseToken Nullable[string] `json:"jobLeaseToken"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always "default".
-	PhysicalTenantID string `json:"physicalTenantId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always 0.
+	BusinessID             Nullable[string]             `json:"businessId"`
+	// Jobs with a higher priority are activated first within a partition.
 	Priority int `json:"priority"`
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken Nullable[string] `json:"jobLeaseToken"`
+}
+
+// AgentDefinitionResult is the response of [Client.GetAgentDefinition].
+type AgentDefinitionResult struct {
+	AgentDefinitionKey          AgentDefinitionKey   `json:"agentDefinitionKey"`
+	AgentType                   AgentDefinitionType  `json:"agentType"`
+	Name                        string               `json:"name"`
+	ElementID                   string               `json:"elementId"`
+	ProcessDefinitionID         string               `json:"processDefinitionId"`
+	ProcessDefinitionKey        ProcessDefinitionKey `json:"processDefinitionKey"`
+	ProcessDefinitionVersion    int                  `json:"processDefinitionVersion"`
+	ProcessDefinitionVersionTag Nullable[string]     `json:"processDefinitionVersionTag"`
+	TenantID                    string               `json:"tenantId"`
+}
+
+// AgentDefinitionSearchQueryResult is the response of [Client.SearchAgentDefinitions].
+type AgentDefinitionSearchQueryResult struct {
+	Page  SearchQueryPageResponse `json:"page"`
+	Items []AgentDefinitionResult `json:"items,omitzero"`
+}
+
+// AgentInstanceCreatedHistoryItem is used in [AgentInstanceCreationResult.CreatedHistory].
+type AgentInstanceCreatedHistoryItem struct {
+	// An id chosen by the worker, unique within the agent instance, so that reports can be retried.
+	HistoryItemID  string              `json:"historyItemId"`
+	HistoryItemKey AgentHistoryItemKey `json:"historyItemKey"`
+	// Whether the item had been reported before; historyItemKey is then the earlier key.
+	IsDuplicate bool `json:"isDuplicate"`
+}
+
+// AgentInstanceCreationResult is the response of [Client.CreateAgentInstance].
+type AgentInstanceCreationResult struct {
+	AgentInstanceKey AgentInstanceKey                  `json:"agentInstanceKey"`
+	CreatedHistory   []AgentInstanceCreatedHistoryItem `json:"createdHistory,omitzero"`
+}
+
+// AgentInstanceDefinitionResult is used in [AgentInstanceResult.Definition].
+type AgentInstanceDefinitionResult struct {
+	Model        string                        `json:"model"`
+	Provider     string                        `json:"provider"`
+	SystemPrompt []AgentInstanceMessageContent `json:"systemPrompt,omitzero"`
+}
+
+// UnmarshalJSON decodes each union to its variant, or to an [UnknownVariant].
+func (v *AgentInstanceDefinitionResult) UnmarshalJSON(data []byte) error {
+	type plain AgentInstanceDefinitionResult
+	return json.Unmarshal(data, &struct {
+		*plain
+		SystemPrompt fieldDecoder `json:"systemPrompt"`
+	}{
+		(*plain)(v),
+		unionListDecoder(&v.SystemPrompt, decodeAgentInstanceMessageContent),
+	})
+}
+
+// AgentInstanceHistoryItemMetrics is used in [AgentInstanceHistoryItemResult.Metrics].
+type AgentInstanceHistoryItemMetrics struct {
+	InputTokens             Nullable[int64] `json:"inputTokens"`
+	OutputTokens            Nullable[int64] `json:"outputTokens"`
+	DurationMs              Nullable[int64] `json:"durationMs"`
+	ReasoningTokenCount     Nullable[int64] `json:"reasoningTokenCount"`
+	CacheCreationTokenCount Nullable[int64] `json:"cacheCreationTokenCount"`
+	CacheReadTokenCount     Nullable[int64] `json:"cacheReadTokenCount"`
+}
+
+// AgentInstanceHistoryItemResult is an item returned by [Client.SearchAgentInstanceHistory].
+type AgentInstanceHistoryItemResult struct {
+	HistoryItemKey AgentHistoryItemKey `json:"historyItemKey"`
+	// An id chosen by the worker, unique within the agent instance, so that reports can be retried.
+	HistoryItemID      string             `json:"historyItemId"`
+	AgentInstanceKey   AgentInstanceKey   `json:"agentInstanceKey"`
+	ElementInstanceKey ElementInstanceKey `json:"elementInstanceKey"`
+	JobKey             JobKey             `json:"jobKey"`
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string `json:"jobLeaseToken"`
+	// The number of the agent's loop iteration.
+	LoopIteration int                              `json:"loopIteration"`
+	Role          AgentInstanceHistoryRole         `json:"role"`
+	Content       []AgentInstanceMessageContent    `json:"content,omitzero"`
+	ToolCalls     []AgentInstanceToolCall          `json:"toolCalls,omitzero"`
+	Metrics       *AgentInstanceHistoryItemMetrics `json:"metrics"`
+	// PENDING until the job ends; then COMMITTED if the job completed under the item's lease, otherwise DISCARDED.
+	CommitStatus AgentInstanceHistoryCommitStatus `json:"commitStatus"`
+	ProducedAt   time.Time                        `json:"producedAt"`
+	Tools        []AgentTool                      `json:"tools,omitzero"`
+	Model        Nullable[string]                 `json:"model"`
+	Provider     Nullable[string]                 `json:"provider"`
+	// The limits that the worker applies; -1 means none. The engine does not enforce them.
+	Limits       AgentInstanceLimits           `json:"limits"`
+	SystemPrompt []AgentInstanceMessageContent `json:"systemPrompt,omitzero"`
+}
+
+// UnmarshalJSON decodes each union to its variant, or to an [UnknownVariant].
+func (v *AgentInstanceHistoryItemResult) UnmarshalJSON(data []byte) error {
+	type plain AgentInstanceHistoryItemResult
+	return json.Unmarshal(data, &struct {
+		*plain
+		Content      fieldDecoder `json:"content"`
+		SystemPrompt fieldDecoder `json:"systemPrompt"`
+	}{
+		(*plain)(v),
+		unionListDecoder(&v.Content, decodeAgentInstanceMessageContent),
+		unionListDecoder(&v.SystemPrompt, decodeAgentInstanceMessageContent),
+	})
+}
+
+// AgentInstanceHistorySearchQueryResult is the response of [Client.SearchAgentInstanceHistory].
+type AgentInstanceHistorySearchQueryResult struct {
+	Page  SearchQueryPageResponse          `json:"page"`
+	Items []AgentInstanceHistoryItemResult `json:"items,omitzero"`
+}
+
+// AgentInstanceMetrics is used in [AgentInstanceResult.Metrics].
+type AgentInstanceMetrics struct {
+	InputTokens             int64 `json:"inputTokens"`
+	OutputTokens            int64 `json:"outputTokens"`
+	ModelCalls              int   `json:"modelCalls"`
+	ToolCalls               int   `json:"toolCalls"`
+	ReasoningTokenCount     int64 `json:"reasoningTokenCount"`
+	CacheCreationTokenCount int64 `json:"cacheCreationTokenCount"`
+	CacheReadTokenCount     int64 `json:"cacheReadTokenCount"`
+}
+
+// AgentInstanceResult is the response of [Client.GetAgentInstance].
+type AgentInstanceResult struct {
+	AgentInstanceKey   AgentInstanceKey              `json:"agentInstanceKey"`
+	AgentDefinitionKey AgentDefinitionKey            `json:"agentDefinitionKey"`
+	Status             AgentInstanceStatus           `json:"status"`
+	Definition         AgentInstanceDefinitionResult `json:"definition"`
+	Metrics            AgentInstanceMetrics          `json:"metrics"`
+	// The limits that the worker applies; -1 means none. The engine does not enforce them.
+	Limits             AgentInstanceLimits `json:"limits"`
+	Tools              []AgentTool         `json:"tools,omitzero"`
+	ElementID          string              `json:"elementId"`
+	ProcessInstanceKey ProcessInstanceKey  `json:"processInstanceKey"`
+	// The root instance of the call hierarchy; null if unknown.
+	RootProcessInstanceKey      ProcessInstanceKey   `json:"rootProcessInstanceKey"`
+	ProcessDefinitionKey        ProcessDefinitionKey `json:"processDefinitionKey"`
+	ProcessDefinitionID         string               `json:"processDefinitionId"`
+	ProcessDefinitionVersion    int                  `json:"processDefinitionVersion"`
+	ProcessDefinitionVersionTag Nullable[string]     `json:"processDefinitionVersionTag"`
+	TenantID                    string               `json:"tenantId"`
+	CreationDate                time.Time            `json:"creationDate"`
+	LastUpdatedDate             time.Time            `json:"lastUpdatedDate"`
+	CompletionDate              Nullable[time.Time]  `json:"completionDate"`
+	ElementInstanceKeys         []ElementInstanceKey `json:"elementInstanceKeys,omitzero"`
+}
+
+// AgentInstanceSearchQueryResult is the response of [Client.SearchAgentInstances].
+type AgentInstanceSearchQueryResult struct {
+	Page  SearchQueryPageResponse `json:"page"`
+	Items []AgentInstanceResult   `json:"items,omitzero"`
+}
+
+// AgentInstanceUpdateResult is the response of [Client.UpdateAgentInstance].
+type AgentInstanceUpdateResult struct {
+	CreatedHistory []AgentInstanceCreatedHistoryItem `json:"createdHistory,omitzero"`
 }
 
 // AuditLogResult is an item returned by [Client.SearchAuditLogs].
@@ -78,10 +235,10 @@ type AuditLogResult struct {
 	RelatedEntityKey  Nullable[AuditLogEntityKey]  `json:"relatedEntityKey"`
 	RelatedEntityType Nullable[AuditLogEntityType] `json:"relatedEntityType"`
 	EntityDescription Nullable[string]             `json:"entityDescription"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	InboundChannelToolName Nullable[string] `json:"inboundChannelToolName"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	// MCP if an MCP tool issued the command.
 	InboundChannelType Nullable[string] `json:"inboundChannelType"`
+	// The name of the MCP tool that issued the command.
+	InboundChannelToolName Nullable[string] `json:"inboundChannelToolName"`
 }
 
 // AuditLogSearchQueryResult is the response of [Client.SearchAuditLogs].
@@ -102,7 +259,7 @@ type AuthorizationCreateResult struct {
 	AuthorizationKey AuthorizationKey `json:"authorizationKey"`
 }
 
-// AuthorizationResult is an item returned by [Client.SearchAuthorizations].
+// AuthorizationResult is an item returned by [Client.SearchOwnAuthorizations].
 type AuthorizationResult struct {
 	// The username, or the id of the client, role, group or mapping rule.
 	OwnerID      string       `json:"ownerId"`
@@ -120,6 +277,14 @@ type AuthorizationResult struct {
 type AuthorizationSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []AuthorizationResult   `json:"items,omitzero"`
+}
+
+// BackupInfo is the response of [Client.GetRuntimeBackup].
+type BackupInfo struct {
+	BackupID      int64                 `json:"backupId"`
+	State         StateCode             `json:"state"`
+	FailureReason Nullable[string]      `json:"failureReason"`
+	Details       []PartitionBackupInfo `json:"details,omitzero"`
 }
 
 // BatchOperationCreatedResult is the response of [Client.DeleteDecisionInstancesBatchOperation].
@@ -180,13 +345,13 @@ type BatchOperationSearchQueryResult struct {
 
 // BrokerInfo is used in [TopologyResponse.Brokers].
 type BrokerInfo struct {
+	// Deprecated: only older clusters need it.
 	NodeID     int         `json:"nodeId"`
+	BrokerID   string      `json:"brokerId"`
 	Host       string      `json:"host"`
 	Port       int         `json:"port"`
 	Partitions []Partition `json:"partitions,omitzero"`
 	Version    string      `json:"version"`
-	// Added in API 8.10.
-	BrokerID string `json:"brokerId"`
 }
 
 // CamundaUserResult is the response of [Client.GetAuthentication].
@@ -212,15 +377,318 @@ type CloudConfigurationResponse struct {
 	Stage Nullable[CloudStage] `json:"stage"`
 }
 
+// ClusterBalanceResponse is the response of [Client.TriggerClusterRebalance].
+type ClusterBalanceResponse struct {
+	State                  ClusterBalanceState         `json:"state"`
+	Partitions             []ClusterRebalancePartition `json:"partitions,omitzero"`
+	RunningRebalance       *ClusterRunningRebalance    `json:"runningRebalance"`
+	LastCompletedRebalance *ClusterCompletedRebalance  `json:"lastCompletedRebalance"`
+}
+
+// ClusterBrokerInfo is used in [ClusterTopologyResponse.Brokers].
+type ClusterBrokerInfo struct {
+	BrokerID string `json:"brokerId"`
+	Host     string `json:"host"`
+	Port     int    `json:"port"`
+	Version  string `json:"version"`
+}
+
+// ClusterCompletedRebalance is used in [ClusterBalanceResponse.LastCompletedRebalance].
+type ClusterCompletedRebalance struct {
+	RebalanceID int64                                `json:"rebalanceId"`
+	Partitions  []ClusterRebalanceOperationPartition `json:"partitions,omitzero"`
+	StartedAt   time.Time                            `json:"startedAt"`
+	FinishedAt  time.Time                            `json:"finishedAt"`
+	Result      ClusterCompletedRebalanceResult      `json:"result"`
+}
+
+// ClusterHistoryBackupInfo is the response of [Client.GetHistoryBackupAsClusterAdmin].
+type ClusterHistoryBackupInfo struct {
+	BackupID        int64                            `json:"backupId"`
+	PhysicalTenants []ClusterHistoryBackupTenantInfo `json:"physicalTenants,omitzero"`
+}
+
+// ClusterHistoryBackupTakeResult is used in [ClusterTakeHistoryBackupResponse.PhysicalTenants].
+type ClusterHistoryBackupTakeResult struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID   string   `json:"physicalTenantId"`
+	ScheduledSnapshots []string `json:"scheduledSnapshots,omitzero"`
+}
+
+// ClusterHistoryBackupTenantInfo is used in [ClusterHistoryBackupInfo.PhysicalTenants].
+type ClusterHistoryBackupTenantInfo struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string                          `json:"physicalTenantId"`
+	State            ClusterHistoryBackupTenantState `json:"state"`
+	FailureReason    Nullable[string]                `json:"failureReason"`
+	Details          []HistoryBackupSnapshotInfo     `json:"details,omitzero"`
+}
+
+// ClusterModeChangeOperation is used in [ClusterModeChangePlannedChange.Operations].
+type ClusterModeChangeOperation struct {
+	Operation string           `json:"operation"`
+	Mode      Nullable[string] `json:"mode"`
+}
+
+// ClusterModeChangePlannedChange is used in [ClusterModeChangeResponse.PlannedChanges].
+type ClusterModeChangePlannedChange struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID Nullable[string]             `json:"physicalTenantId"`
+	Operations       []ClusterModeChangeOperation `json:"operations,omitzero"`
+}
+
+// ClusterModeChangeResponse is the response of [Client.ChangeClusterMode].
+type ClusterModeChangeResponse struct {
+	ChangeID       string                           `json:"changeId"`
+	PlannedChanges []ClusterModeChangePlannedChange `json:"plannedChanges,omitzero"`
+}
+
+// ClusterRebalanceOperationPartition is used in [ClusterCompletedRebalance.Partitions].
+type ClusterRebalanceOperationPartition struct {
+	// The number of the partition, from 1.
+	PartitionID int `json:"partitionId"`
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string                                             `json:"physicalTenantId"`
+	CurrentLeader    Nullable[string]                                   `json:"currentLeader"`
+	DesiredLeader    string                                             `json:"desiredLeader"`
+	Progress         ClusterRebalanceOperationPartitionProgress         `json:"progress"`
+	Result           Nullable[ClusterRebalanceOperationPartitionResult] `json:"result"`
+}
+
+// ClusterRebalancePartition is used in [ClusterBalanceResponse.Partitions].
+type ClusterRebalancePartition struct {
+	// The number of the partition, from 1.
+	PartitionID int `json:"partitionId"`
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string                         `json:"physicalTenantId"`
+	CurrentLeader    Nullable[string]               `json:"currentLeader"`
+	DesiredLeader    string                         `json:"desiredLeader"`
+	State            ClusterRebalancePartitionState `json:"state"`
+}
+
+// ClusterRestoreOperation is used in [ClusterRestorePlannedChange.Operations]. It is one of
+// [ClusterRestoreBrokerOperation], [ClusterRestorePartitionOperation], [ClusterRestorePartitionRestoreOperation],
+// [ClusterRestoreModeChangeOperation] or [ClusterRestoreAwaitModeChangeOperation].
+type ClusterRestoreOperation interface {
+	isClusterRestoreOperation()
+}
+
+// ClusterRestoreBrokerOperation is a variant of ClusterRestoreOperation.
+type ClusterRestoreBrokerOperation struct {
+	BrokerID string `json:"brokerId"`
+}
+
+func (ClusterRestoreBrokerOperation) isClusterRestoreOperation() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v ClusterRestoreBrokerOperation) MarshalJSON() ([]byte, error) {
+	type plain ClusterRestoreBrokerOperation
+	return json.Marshal(struct {
+		Choice string `json:"operation"`
+		plain
+	}{"UpdateIncarnationNumberOperation", plain(v)})
+}
+
+// ClusterRestorePartitionOperation is a variant of ClusterRestoreOperation.
+type ClusterRestorePartitionOperation struct {
+	BrokerID string `json:"brokerId"`
+	// The number of the partition, from 1.
+	PartitionID int `json:"partitionId"`
+}
+
+func (ClusterRestorePartitionOperation) isClusterRestoreOperation() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v ClusterRestorePartitionOperation) MarshalJSON() ([]byte, error) {
+	type plain ClusterRestorePartitionOperation
+	return json.Marshal(struct {
+		Choice string `json:"operation"`
+		plain
+	}{"PartitionPreRestoreOperation", plain(v)})
+}
+
+// ClusterRestorePartitionRestoreOperation is a variant of ClusterRestoreOperation.
+type ClusterRestorePartitionRestoreOperation struct {
+	BrokerID string `json:"brokerId"`
+	// The number of the partition, from 1.
+	PartitionID int     `json:"partitionId"`
+	BackupIDs   []int64 `json:"backupIds,omitzero"`
+}
+
+func (ClusterRestorePartitionRestoreOperation) isClusterRestoreOperation() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v ClusterRestorePartitionRestoreOperation) MarshalJSON() ([]byte, error) {
+	type plain ClusterRestorePartitionRestoreOperation
+	return json.Marshal(struct {
+		Choice string `json:"operation"`
+		plain
+	}{"PartitionRestoreOperation", plain(v)})
+}
+
+// ClusterRestoreModeChangeOperation is a variant of ClusterRestoreOperation.
+type ClusterRestoreModeChangeOperation struct {
+	BrokerID string `json:"brokerId"`
+	Mode     string `json:"mode"`
+}
+
+func (ClusterRestoreModeChangeOperation) isClusterRestoreOperation() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v ClusterRestoreModeChangeOperation) MarshalJSON() ([]byte, error) {
+	type plain ClusterRestoreModeChangeOperation
+	return json.Marshal(struct {
+		Choice string `json:"operation"`
+		plain
+	}{"ModeChangeOperation", plain(v)})
+}
+
+// ClusterRestoreAwaitModeChangeOperation is a variant of ClusterRestoreOperation.
+type ClusterRestoreAwaitModeChangeOperation struct {
+	BrokerID string `json:"brokerId"`
+	Mode     string `json:"mode"`
+}
+
+func (ClusterRestoreAwaitModeChangeOperation) isClusterRestoreOperation() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v ClusterRestoreAwaitModeChangeOperation) MarshalJSON() ([]byte, error) {
+	type plain ClusterRestoreAwaitModeChangeOperation
+	return json.Marshal(struct {
+		Choice string `json:"operation"`
+		plain
+	}{"AwaitModeChangeOperation", plain(v)})
+}
+
+func (UnknownVariant) isClusterRestoreOperation() {}
+
+func decodeClusterRestoreOperation(data json.RawMessage) (ClusterRestoreOperation, error) {
+	variant, err := readVariant(data, "operation")
+	switch variant.Type {
+	case "UpdateIncarnationNumberOperation":
+		return decodeAs[ClusterRestoreBrokerOperation](data)
+	case "PartitionPreRestoreOperation":
+		return decodeAs[ClusterRestorePartitionOperation](data)
+	case "PartitionRestoreOperation":
+		return decodeAs[ClusterRestorePartitionRestoreOperation](data)
+	case "ModeChangeOperation":
+		return decodeAs[ClusterRestoreModeChangeOperation](data)
+	case "AwaitModeChangeOperation":
+		return decodeAs[ClusterRestoreAwaitModeChangeOperation](data)
+	}
+	return variant, err
+}
+
+// ClusterRestorePlannedChange is used in [ClusterRestoreResponse.PlannedChanges].
+type ClusterRestorePlannedChange struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID Nullable[string]          `json:"physicalTenantId"`
+	Operations       []ClusterRestoreOperation `json:"operations,omitzero"`
+}
+
+// UnmarshalJSON decodes each union to its variant, or to an [UnknownVariant].
+func (v *ClusterRestorePlannedChange) UnmarshalJSON(data []byte) error {
+	type plain ClusterRestorePlannedChange
+	return json.Unmarshal(data, &struct {
+		*plain
+		Operations fieldDecoder `json:"operations"`
+	}{
+		(*plain)(v),
+		unionListDecoder(&v.Operations, decodeClusterRestoreOperation),
+	})
+}
+
+// ClusterRestoreResponse is the response of [Client.Restore].
+type ClusterRestoreResponse struct {
+	ChangeID       string                        `json:"changeId"`
+	PlannedChanges []ClusterRestorePlannedChange `json:"plannedChanges,omitzero"`
+}
+
+// ClusterRunningRebalance is used in [ClusterBalanceResponse.RunningRebalance].
+type ClusterRunningRebalance struct {
+	RebalanceID     int64                                `json:"rebalanceId"`
+	Partitions      []ClusterRebalanceOperationPartition `json:"partitions,omitzero"`
+	StartedAt       time.Time                            `json:"startedAt"`
+	DryRun          bool                                 `json:"dryRun"`
+	CancelRequested bool                                 `json:"cancelRequested"`
+}
+
+// ClusterRuntimeBackupInfo is the response of [Client.GetRuntimeBackupAsClusterAdmin].
+type ClusterRuntimeBackupInfo struct {
+	BackupID        int64                            `json:"backupId"`
+	State           StateCode                        `json:"state"`
+	FailureReason   Nullable[string]                 `json:"failureReason"`
+	PhysicalTenants []ClusterRuntimeBackupTenantInfo `json:"physicalTenants,omitzero"`
+}
+
+// ClusterRuntimeBackupState is the response of [Client.GetRuntimeBackupStateAsClusterAdmin].
+type ClusterRuntimeBackupState struct {
+	PhysicalTenants []ClusterRuntimeBackupTenantState `json:"physicalTenants,omitzero"`
+}
+
+// ClusterRuntimeBackupTakeResult is used in [ClusterTakeRuntimeBackupResponse.PhysicalTenants].
+type ClusterRuntimeBackupTakeResult struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string                          `json:"physicalTenantId"`
+	BackupID         Nullable[int64]                 `json:"backupId"`
+	Outcome          ClusterRuntimeBackupTakeOutcome `json:"outcome"`
+	Reason           Nullable[string]                `json:"reason"`
+}
+
+// ClusterRuntimeBackupTenantInfo is used in [ClusterRuntimeBackupInfo.PhysicalTenants].
+type ClusterRuntimeBackupTenantInfo struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string                `json:"physicalTenantId"`
+	State            StateCode             `json:"state"`
+	FailureReason    Nullable[string]      `json:"failureReason"`
+	Details          []PartitionBackupInfo `json:"details,omitzero"`
+}
+
+// ClusterRuntimeBackupTenantState is used in [ClusterRuntimeBackupState.PhysicalTenants].
+type ClusterRuntimeBackupTenantState struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string             `json:"physicalTenantId"`
+	State            RuntimeBackupState `json:"state"`
+}
+
+// ClusterStatusResponse is the response of [Client.GetClusterStatus].
+type ClusterStatusResponse struct {
+	Status ClusterStatusStatus `json:"status"`
+}
+
+// ClusterTakeHistoryBackupResponse is the response of [Client.TakeHistoryBackupAsClusterAdmin].
+type ClusterTakeHistoryBackupResponse struct {
+	BackupID        int64                            `json:"backupId"`
+	PhysicalTenants []ClusterHistoryBackupTakeResult `json:"physicalTenants,omitzero"`
+}
+
+// ClusterTakeRuntimeBackupResponse is the response of [Client.TakeRuntimeBackupAsClusterAdmin].
+type ClusterTakeRuntimeBackupResponse struct {
+	PhysicalTenants []ClusterRuntimeBackupTakeResult `json:"physicalTenants,omitzero"`
+}
+
+// ClusterTopologyResponse is the response of [Client.GetClusterTopology].
+type ClusterTopologyResponse struct {
+	Brokers     []ClusterBrokerInfo `json:"brokers,omitzero"`
+	ClusterID   Nullable[string]    `json:"clusterId"`
+	ClusterSize int                 `json:"clusterSize"`
+	// The version of the server.
+	GatewayVersion  Nullable[string]         `json:"gatewayVersion"`
+	PhysicalTenants []PhysicalTenantTopology `json:"physicalTenants,omitzero"`
+}
+
+// ClusterUpgradeStatusResponse is the response of [Client.GetClusterUpgradeStatus].
+type ClusterUpgradeStatusResponse struct {
+	Status ClusterUpgradeStatusStatus `json:"status"`
+}
+
 // ClusterVariableResult is the response of [Client.CreateGlobalClusterVariable].
 type ClusterVariableResult struct {
 	Name     string               `json:"name"`
 	Scope    ClusterVariableScope `json:"scope"`
 	TenantID Nullable[string]     `json:"tenantId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always JSON.
-	Kind ClusterVariableKind `json:"kind"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
-	Metadata Object `json:"metadata"`
+	Metadata map[string]Value     `json:"metadata,omitzero"`
+	Kind     ClusterVariableKind  `json:"kind"`
 	// The value as JSON text.
 	Value string `json:"value"`
 }
@@ -236,10 +704,8 @@ type ClusterVariableSearchResult struct {
 	Name     string               `json:"name"`
 	Scope    ClusterVariableScope `json:"scope"`
 	TenantID Nullable[string]     `json:"tenantId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always JSON.
-	Kind ClusterVariableKind `json:"kind"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
-	Metadata Object `json:"metadata"`
+	Metadata map[string]Value     `json:"metadata,omitzero"`
+	Kind     ClusterVariableKind  `json:"kind"`
 	// The value as JSON text, possibly truncated.
 	Value string `json:"value"`
 	// Whether the value was truncated. Get the variable to read the full value.
@@ -253,6 +719,7 @@ type ComponentsConfigurationResponse struct {
 
 // CorrelatedMessageSubscriptionResult is an item returned by [Client.SearchCorrelatedMessageSubscriptions].
 type CorrelatedMessageSubscriptionResult struct {
+	BusinessID Nullable[string] `json:"businessId"`
 	// The value that matches a message to a subscription.
 	CorrelationKey     Nullable[string]             `json:"correlationKey"`
 	CorrelationTime    time.Time                    `json:"correlationTime"`
@@ -269,8 +736,6 @@ type CorrelatedMessageSubscriptionResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	SubscriptionKey        MessageSubscriptionKey       `json:"subscriptionKey"`
 	TenantID               string                       `json:"tenantId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Nullable[string] `json:"businessId"`
 }
 
 // CorrelatedMessageSubscriptionSearchQueryResult is the response of [Client.SearchCorrelatedMessageSubscriptions].
@@ -313,6 +778,7 @@ type DecisionDefinitionSearchQueryResult struct {
 
 // DecisionInstanceGetQueryResult is the response of [Client.GetDecisionInstance].
 type DecisionInstanceGetQueryResult struct {
+	BusinessID                    Nullable[string]               `json:"businessId"`
 	DecisionDefinitionID          string                         `json:"decisionDefinitionId"`
 	DecisionDefinitionKey         DecisionDefinitionKey          `json:"decisionDefinitionKey"`
 	DecisionDefinitionName        string                         `json:"decisionDefinitionName"`
@@ -331,14 +797,13 @@ type DecisionInstanceGetQueryResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	State                  DecisionInstanceState        `json:"state"`
 	TenantID               string                       `json:"tenantId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID      Nullable[string]             `json:"businessId"`
-	EvaluatedInputs []EvaluatedDecisionInputItem `json:"evaluatedInputs,omitzero"`
-	MatchedRules    []MatchedDecisionRuleItem    `json:"matchedRules,omitzero"`
+	EvaluatedInputs        []EvaluatedDecisionInputItem `json:"evaluatedInputs,omitzero"`
+	MatchedRules           []MatchedDecisionRuleItem    `json:"matchedRules,omitzero"`
 }
 
 // DecisionInstanceResult is an item returned by [Client.SearchDecisionInstances].
 type DecisionInstanceResult struct {
+	BusinessID                    Nullable[string]               `json:"businessId"`
 	DecisionDefinitionID          string                         `json:"decisionDefinitionId"`
 	DecisionDefinitionKey         DecisionDefinitionKey          `json:"decisionDefinitionKey"`
 	DecisionDefinitionName        string                         `json:"decisionDefinitionName"`
@@ -357,8 +822,6 @@ type DecisionInstanceResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	State                  DecisionInstanceState        `json:"state"`
 	TenantID               string                       `json:"tenantId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Nullable[string] `json:"businessId"`
 }
 
 // DecisionInstanceSearchQueryResult is the response of [Client.SearchDecisionInstances].
@@ -483,32 +946,6 @@ type DocumentLink struct {
 	ExpiresAt time.Time `json:"expiresAt"`
 }
 
-// DocumentMetadataResponse is used in [DocumentReference.Metadata].
-type DocumentMetadataResponse struct {
-	ContentType string `json:"contentType"`
-	FileName    string `json:"fileName"`
-	// When it stops being available; never when null.
-	ExpiresAt Nullable[time.Time] `json:"expiresAt"`
-	// In bytes.
-	Size                int64                        `json:"size"`
-	ProcessDefinitionID Nullable[string]             `json:"processDefinitionId"`
-	ProcessInstanceKey  Nullable[ProcessInstanceKey] `json:"processInstanceKey"`
-	// Caller-defined metadata of the file.
-	CustomProperties Object `json:"customProperties"`
-}
-
-// DocumentReference is the response of [Client.CreateDocument].
-type DocumentReference struct {
-	// Marks the object as a document reference.
-	CamundaDocumentType DocumentReferenceCamundaDocumentType `json:"camunda.document.type"`
-	// The store that has the file.
-	StoreID    string `json:"storeId"`
-	DocumentID string `json:"documentId"`
-	// The hash of the content.
-	ContentHash Nullable[string]         `json:"contentHash"`
-	Metadata    DocumentMetadataResponse `json:"metadata"`
-}
-
 // ElementInstanceResult is an item returned by [Client.SearchElementInstances].
 type ElementInstanceResult struct {
 	ProcessDefinitionID string               `json:"processDefinitionId"`
@@ -533,6 +970,37 @@ type ElementInstanceResult struct {
 type ElementInstanceSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []ElementInstanceResult `json:"items,omitzero"`
+}
+
+// ElementInstanceWaitStateQueryResult is the response of [Client.SearchElementInstanceWaitStates].
+type ElementInstanceWaitStateQueryResult struct {
+	Page  SearchQueryPageResponse          `json:"page"`
+	Items []ElementInstanceWaitStateResult `json:"items,omitzero"`
+}
+
+// ElementInstanceWaitStateResult is an item returned by [Client.SearchElementInstanceWaitStates].
+type ElementInstanceWaitStateResult struct {
+	// The root instance of the call hierarchy; null if unknown.
+	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
+	ProcessInstanceKey     ProcessInstanceKey           `json:"processInstanceKey"`
+	ElementInstanceKey     ElementInstanceKey           `json:"elementInstanceKey"`
+	ElementID              string                       `json:"elementId"`
+	ElementType            WaitStateElementType         `json:"elementType"`
+	TenantID               string                       `json:"tenantId"`
+	BPMNProcessID          string                       `json:"bpmnProcessId"`
+	Details                WaitStateDetails             `json:"details,omitzero"`
+}
+
+// UnmarshalJSON decodes each union to its variant, or to an [UnknownVariant].
+func (v *ElementInstanceWaitStateResult) UnmarshalJSON(data []byte) error {
+	type plain ElementInstanceWaitStateResult
+	return json.Unmarshal(data, &struct {
+		*plain
+		Details fieldDecoder `json:"details"`
+	}{
+		(*plain)(v),
+		unionDecoder(&v.Details, decodeWaitStateDetails),
+	})
 }
 
 // EvaluateConditionalResult is the response of [Client.EvaluateConditionals].
@@ -595,6 +1063,11 @@ type EvaluatedDecisionResult struct {
 	DecisionEvaluationInstanceKey DecisionEvaluationInstanceKey `json:"decisionEvaluationInstanceKey"`
 }
 
+// ExportingStatusResponse is the response of [Client.GetExportingStatus].
+type ExportingStatusResponse struct {
+	Status ExportingStatusCode `json:"status"`
+}
+
 // ExpressionEvaluationResult is the response of [Client.EvaluateExpression].
 type ExpressionEvaluationResult struct {
 	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
@@ -602,7 +1075,7 @@ type ExpressionEvaluationResult struct {
 	Result     Value  `json:"result"`
 	// The warnings of the evaluation.
 	Warnings []ExpressionEvaluationWarningItem `json:"warnings,omitzero"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	// The secrets that the expression refers to. The result contains their placeholders, never their values.
 	ReferencedSecrets []ExpressionSecretReferenceItem `json:"referencedSecrets,omitzero"`
 }
 
@@ -618,7 +1091,7 @@ type ExpressionSecretReferenceItem struct {
 	SecretName string `json:"secretName"`
 }
 
-// FormResult is the response of [Client.GetStartProcessForm].
+// FormResult is the response of [Client.GetFormByKey].
 type FormResult struct {
 	TenantID string `json:"tenantId"`
 	FormID   string `json:"formId"`
@@ -690,6 +1163,22 @@ type GroupUpdateResult struct {
 	GroupID     string           `json:"groupId"`
 	Name        string           `json:"name"`
 	Description Nullable[string] `json:"description"`
+}
+
+// HistoryBackupInfo is the response of [Client.GetHistoryBackup].
+type HistoryBackupInfo struct {
+	BackupID      int64                       `json:"backupId"`
+	State         HistoryBackupStateCode      `json:"state"`
+	FailureReason Nullable[string]            `json:"failureReason"`
+	Details       []HistoryBackupSnapshotInfo `json:"details,omitzero"`
+}
+
+// HistoryBackupSnapshotInfo is used in [ClusterHistoryBackupTenantInfo.Details].
+type HistoryBackupSnapshotInfo struct {
+	SnapshotName string              `json:"snapshotName"`
+	State        Nullable[string]    `json:"state"`
+	StartTime    Nullable[time.Time] `json:"startTime"`
+	Failures     []string            `json:"failures,omitzero"`
 }
 
 // IncidentProcessInstanceStatisticsByDefinitionQueryResult is the response of
@@ -809,6 +1298,7 @@ type JobSearchResult struct {
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
 	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
+	BusinessID             Nullable[string]             `json:"businessId"`
 	Retries                int                          `json:"retries"`
 	State                  JobState                     `json:"state"`
 	TenantID               string                       `json:"tenantId"`
@@ -816,9 +1306,7 @@ type JobSearchResult struct {
 	Worker                 string                       `json:"worker"`
 	CreationTime           Nullable[time.Time]          `json:"creationTime"`
 	LastUpdateTime         Nullable[time.Time]          `json:"lastUpdateTime"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Nullable[string] `json:"businessId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always 0.
+	// Jobs with a higher priority are activated first within a partition.
 	Priority int `json:"priority"`
 }
 
@@ -930,22 +1418,18 @@ type MessageSubscriptionResult struct {
 	LastUpdatedDate          time.Time                    `json:"lastUpdatedDate"`
 	MessageName              string                       `json:"messageName"`
 	// The value that matches a message to a subscription.
-	CorrelationKey Nullable[string] `json:"correlationKey"`
-	TenantID       string           `json:"tenantId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Nullable[string] `json:"businessId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	InboundConnectorType Nullable[string] `json:"inboundConnectorType"`
-	// Added in API 8.10.
+	CorrelationKey          Nullable[string]        `json:"correlationKey"`
 	MessageSubscriptionType MessageSubscriptionType `json:"messageSubscriptionType"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	ProcessDefinitionName Nullable[string] `json:"processDefinitionName"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	ProcessDefinitionVersion Nullable[int] `json:"processDefinitionVersion"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	// The element's extension properties whose names start with io.camunda.tool:.
+	ToolProperties           map[string]string `json:"toolProperties,omitzero"`
+	ProcessDefinitionName    Nullable[string]  `json:"processDefinitionName"`
+	ProcessDefinitionVersion Nullable[int]     `json:"processDefinitionVersion"`
+	// The element's extension property io.camunda.tool:name.
 	ToolName Nullable[string] `json:"toolName"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
-	ToolProperties map[string]string `json:"toolProperties,omitzero"`
+	// The element's extension property inbound.type.
+	InboundConnectorType Nullable[string] `json:"inboundConnectorType"`
+	TenantID             string           `json:"tenantId"`
+	BusinessID           Nullable[string] `json:"businessId"`
 }
 
 // MessageSubscriptionSearchQueryResult is the response of [Client.SearchMessageSubscriptions].
@@ -954,14 +1438,82 @@ type MessageSubscriptionSearchQueryResult struct {
 	Items []MessageSubscriptionResult `json:"items,omitzero"`
 }
 
+// OwnAuthorizationSearchResult is the response of [Client.SearchOwnAuthorizations].
+type OwnAuthorizationSearchResult struct {
+	Page                  SearchQueryPageResponse `json:"page"`
+	Items                 []AuthorizationResult   `json:"items,omitzero"`
+	AuthorizationsEnabled bool                    `json:"authorizationsEnabled"`
+}
+
 // Partition is used in [BrokerInfo.Partitions].
 type Partition struct {
 	// The number of the partition, from 1.
 	PartitionID int             `json:"partitionId"`
 	Role        PartitionRole   `json:"role"`
 	Health      PartitionHealth `json:"health"`
-	// Added in API 8.10.
-	State PartitionState `json:"state"`
+	State       PartitionState  `json:"state"`
+}
+
+// PartitionBackupInfo is used in [BackupInfo.Details].
+type PartitionBackupInfo struct {
+	// The number of the partition, from 1.
+	PartitionID        int                 `json:"partitionId"`
+	State              StateCode           `json:"state"`
+	FailureReason      Nullable[string]    `json:"failureReason"`
+	CreatedAt          Nullable[time.Time] `json:"createdAt"`
+	LastUpdatedAt      Nullable[time.Time] `json:"lastUpdatedAt"`
+	SnapshotID         Nullable[string]    `json:"snapshotId"`
+	FirstLogPosition   Nullable[int64]     `json:"firstLogPosition"`
+	CheckpointPosition Nullable[int64]     `json:"checkpointPosition"`
+	BrokerID           Nullable[int]       `json:"brokerId"`
+	BrokerVersion      Nullable[string]    `json:"brokerVersion"`
+}
+
+// PartitionBackupRange is used in [RuntimeBackupState.Ranges].
+type PartitionBackupRange struct {
+	// The number of the partition, from 1.
+	PartitionID int                   `json:"partitionId"`
+	Start       *PartitionBackupState `json:"start"`
+	End         *PartitionBackupState `json:"end"`
+}
+
+// PartitionBackupState is used in [RuntimeBackupState.BackupStates].
+type PartitionBackupState struct {
+	CheckpointID   int64      `json:"checkpointId"`
+	CheckpointType BackupType `json:"checkpointType"`
+	// The number of the partition, from 1.
+	PartitionID         Nullable[int] `json:"partitionId"`
+	CheckpointPosition  int64         `json:"checkpointPosition"`
+	FirstLogPosition    int64         `json:"firstLogPosition"`
+	CheckpointTimestamp time.Time     `json:"checkpointTimestamp"`
+}
+
+// PartitionCheckpointState is used in [RuntimeBackupState.CheckpointStates].
+type PartitionCheckpointState struct {
+	CheckpointID   int64          `json:"checkpointId"`
+	CheckpointType CheckpointType `json:"checkpointType"`
+	// The number of the partition, from 1.
+	PartitionID         int       `json:"partitionId"`
+	CheckpointPosition  int64     `json:"checkpointPosition"`
+	CheckpointTimestamp time.Time `json:"checkpointTimestamp"`
+}
+
+// PhysicalTenantBrokerTopology is used in [PhysicalTenantTopology.Brokers].
+type PhysicalTenantBrokerTopology struct {
+	BrokerID   string      `json:"brokerId"`
+	Partitions []Partition `json:"partitions,omitzero"`
+}
+
+// PhysicalTenantTopology is used in [ClusterTopologyResponse.PhysicalTenants].
+type PhysicalTenantTopology struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string `json:"physicalTenantId"`
+	PartitionsCount  int    `json:"partitionsCount"`
+	// The number of replicas of each partition.
+	ReplicationFactor int `json:"replicationFactor"`
+	// The last change of the topology.
+	LastCompletedChangeID string                         `json:"lastCompletedChangeId"`
+	Brokers               []PhysicalTenantBrokerTopology `json:"brokers,omitzero"`
 }
 
 // ProcessDefinitionElementStatisticsQueryResult is the response of [Client.GetProcessDefinitionStatistics].
@@ -1042,6 +1594,17 @@ type ProcessDefinitionSearchQueryResult struct {
 	Items []ProcessDefinitionResult `json:"items,omitzero"`
 }
 
+// ProcessDefinitionVariableNameSearchQueryResult is the response of [Client.SearchProcessDefinitionVariableNames].
+type ProcessDefinitionVariableNameSearchQueryResult struct {
+	Page  SearchQueryPageResponse                     `json:"page"`
+	Items []ProcessDefinitionVariableNameSearchResult `json:"items,omitzero"`
+}
+
+// ProcessDefinitionVariableNameSearchResult is an item returned by [Client.SearchProcessDefinitionVariableNames].
+type ProcessDefinitionVariableNameSearchResult struct {
+	Name string `json:"name"`
+}
+
 // ProcessElementStatisticsResult is an item returned by [Client.GetProcessDefinitionStatistics].
 type ProcessElementStatisticsResult struct {
 	ElementID string `json:"elementId"`
@@ -1078,6 +1641,8 @@ type ProcessInstanceResult struct {
 	StartDate                   time.Time            `json:"startDate"`
 	EndDate                     Nullable[time.Time]  `json:"endDate"`
 	State                       ProcessInstanceState `json:"state"`
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate Nullable[time.Time] `json:"suspendedDate"`
 	// Whether it has an active incident.
 	HasIncident          bool                 `json:"hasIncident"`
 	TenantID             string               `json:"tenantId"`
@@ -1091,8 +1656,6 @@ type ProcessInstanceResult struct {
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	Tags                   []string                     `json:"tags,omitzero"`
 	BusinessID             Nullable[string]             `json:"businessId"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	SuspendedDate Nullable[time.Time] `json:"suspendedDate"`
 }
 
 // ProcessInstanceSearchQueryResult is the response of [Client.SearchProcessInstances].
@@ -1118,7 +1681,29 @@ type ProcessInstanceSequenceFlowsQueryResult struct {
 	Items []ProcessInstanceSequenceFlowResult `json:"items,omitzero"`
 }
 
-// ResourceResult is the response of [Client.GetResource].
+// ProcessInstanceWaitStateStatisticsQueryResult is the response of [Client.GetProcessInstanceWaitStateStatistics].
+type ProcessInstanceWaitStateStatisticsQueryResult struct {
+	Items []ProcessInstanceWaitStateStatisticsResult `json:"items,omitzero"`
+}
+
+// ProcessInstanceWaitStateStatisticsResult is an item returned by [Client.GetProcessInstanceWaitStateStatistics].
+type ProcessInstanceWaitStateStatisticsResult struct {
+	ElementID    string `json:"elementId"`
+	WaitingCount int64  `json:"waitingCount"`
+}
+
+// RebalanceCancellationResponse is the response of [Client.CancelClusterRebalance].
+type RebalanceCancellationResponse struct {
+	WasRunning bool `json:"wasRunning"`
+}
+
+// ResolvedSecret is used in [SecretResolveResult.Resolved].
+type ResolvedSecret struct {
+	Reference string `json:"reference"`
+	Value     string `json:"value"`
+}
+
+// ResourceResult is an item returned by [Client.SearchResources].
 type ResourceResult struct {
 	ResourceName string `json:"resourceName"`
 	Version      int    `json:"version"`
@@ -1128,6 +1713,37 @@ type ResourceResult struct {
 	ResourceID  string      `json:"resourceId"`
 	TenantID    string      `json:"tenantId"`
 	ResourceKey ResourceKey `json:"resourceKey"`
+}
+
+// ResourceSearchQueryResult is the response of [Client.SearchResources].
+type ResourceSearchQueryResult struct {
+	Page  SearchQueryPageResponse `json:"page"`
+	Items []ResourceResult        `json:"items,omitzero"`
+}
+
+// RestoreBrokerStatus is used in [RestoreStatusResponse.Brokers].
+type RestoreBrokerStatus struct {
+	BrokerID            string                   `json:"brokerId"`
+	PartitionsRestored  int                      `json:"partitionsRestored"`
+	PartitionsToRestore int                      `json:"partitionsToRestore"`
+	Partitions          []RestorePartitionStatus `json:"partitions,omitzero"`
+}
+
+// RestorePartitionStatus is used in [RestoreBrokerStatus.Partitions].
+type RestorePartitionStatus struct {
+	// The number of the partition, from 1.
+	PartitionID int                         `json:"partitionId"`
+	State       RestorePartitionStatusState `json:"state"`
+	BackupIDs   []int64                     `json:"backupIds,omitzero"`
+	CompletedAt Nullable[time.Time]         `json:"completedAt"`
+}
+
+// RestoreStatusResponse is the response of [Client.GetRestoreStatus].
+type RestoreStatusResponse struct {
+	Status    RestoreStatusStatus   `json:"status"`
+	ChangeID  string                `json:"changeId"`
+	StartedAt Nullable[time.Time]   `json:"startedAt"`
+	Brokers   []RestoreBrokerStatus `json:"brokers,omitzero"`
 }
 
 // RoleClientResult is an item returned by [Client.SearchClientsForGroup].
@@ -1196,6 +1812,13 @@ type RoleUserSearchResult struct {
 	Items []RoleUserResult        `json:"items,omitzero"`
 }
 
+// RuntimeBackupState is the response of [Client.GetRuntimeBackupState].
+type RuntimeBackupState struct {
+	CheckpointStates []PartitionCheckpointState `json:"checkpointStates,omitzero"`
+	BackupStates     []PartitionBackupState     `json:"backupStates,omitzero"`
+	Ranges           []PartitionBackupRange     `json:"ranges,omitzero"`
+}
+
 // SearchQueryPageResponse is the total count and the cursors of a result page.
 type SearchQueryPageResponse struct {
 	// The number of matching items, capped at a limit.
@@ -1206,6 +1829,26 @@ type SearchQueryPageResponse struct {
 	StartCursor Nullable[string] `json:"startCursor"`
 	// The cursor for requesting the next page; null if this page is empty.
 	EndCursor Nullable[string] `json:"endCursor"`
+}
+
+// SecretListResult is the response of [Client.ListSecrets].
+type SecretListResult struct {
+	// Secret references, such as camunda.secrets.API_KEY.
+	References []string `json:"references,omitzero"`
+}
+
+// SecretResolutionError is used in [SecretResolveResult.Errors].
+type SecretResolutionError struct {
+	Reference string          `json:"reference"`
+	Code      SecretErrorCode `json:"code"`
+	Message   string          `json:"message"`
+}
+
+// SecretResolveResult is the response of [Client.ResolveSecrets].
+type SecretResolveResult struct {
+	Resolved []ResolvedSecret `json:"resolved,omitzero"`
+	// Errors of the batch operation as a whole.
+	Errors []SecretResolutionError `json:"errors,omitzero"`
 }
 
 // SignalBroadcastResult is the response of [Client.BroadcastSignal].
@@ -1222,15 +1865,22 @@ type StatusMetric struct {
 
 // SystemConfigurationResponse is the response of [Client.GetSystemConfiguration].
 type SystemConfigurationResponse struct {
-	JobMetrics JobMetricsConfigurationResponse `json:"jobMetrics"`
-	// Added in API 8.10.
+	JobMetrics     JobMetricsConfigurationResponse     `json:"jobMetrics"`
+	Components     ComponentsConfigurationResponse     `json:"components"`
+	Deployment     DeploymentConfigurationResponse     `json:"deployment"`
 	Authentication AuthenticationConfigurationResponse `json:"authentication"`
-	// Added in API 8.10.
-	Cloud CloudConfigurationResponse `json:"cloud"`
-	// Added in API 8.10.
-	Components ComponentsConfigurationResponse `json:"components"`
-	// Added in API 8.10.
-	Deployment DeploymentConfigurationResponse `json:"deployment"`
+	Cloud          CloudConfigurationResponse          `json:"cloud"`
+}
+
+// TakeHistoryBackupResponse is the response of [Client.TakeHistoryBackup].
+type TakeHistoryBackupResponse struct {
+	BackupID           int64    `json:"backupId"`
+	ScheduledSnapshots []string `json:"scheduledSnapshots,omitzero"`
+}
+
+// TakeRuntimeBackupResponse is the response of [Client.TakeRuntimeBackup].
+type TakeRuntimeBackupResponse struct {
+	BackupID int64 `json:"backupId"`
 }
 
 // TenantCreateResult is the response of [Client.CreateTenant].
@@ -1375,10 +2025,9 @@ type UserTaskResult struct {
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
 	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
+	BusinessID             Nullable[string]             `json:"businessId"`
 	FormKey                Nullable[FormKey]            `json:"formKey"`
 	Tags                   []string                     `json:"tags,omitzero"`
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Nullable[string] `json:"businessId"`
 }
 
 // UserTaskSearchQueryResult is the response of [Client.SearchUserTasks].
@@ -1421,4 +2070,141 @@ type VariableSearchResult struct {
 	Value string `json:"value"`
 	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated bool `json:"isTruncated"`
+}
+
+// WaitStateDetails is used in [ElementInstanceWaitStateResult.Details]. It is one of [JobWaitStateDetails],
+// [MessageWaitStateDetails], [UserTaskWaitStateDetails], [TimerWaitStateDetails], [SignalWaitStateDetails] or
+// [ConditionWaitStateDetails].
+type WaitStateDetails interface {
+	isWaitStateDetails()
+}
+
+// JobWaitStateDetails is a variant of WaitStateDetails.
+type JobWaitStateDetails struct {
+	JobKey            JobKey                         `json:"jobKey"`
+	JobType           string                         `json:"jobType"`
+	JobKind           JobKind                        `json:"jobKind"`
+	ListenerEventType Nullable[JobListenerEventType] `json:"listenerEventType"`
+	Retries           Nullable[int]                  `json:"retries"`
+}
+
+func (JobWaitStateDetails) isWaitStateDetails() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v JobWaitStateDetails) MarshalJSON() ([]byte, error) {
+	type plain JobWaitStateDetails
+	return json.Marshal(struct {
+		Choice string `json:"waitStateType"`
+		plain
+	}{"JOB", plain(v)})
+}
+
+// MessageWaitStateDetails is a variant of WaitStateDetails.
+type MessageWaitStateDetails struct {
+	MessageName string `json:"messageName"`
+	// The value that matches a message to a subscription.
+	CorrelationKey Nullable[string] `json:"correlationKey"`
+}
+
+func (MessageWaitStateDetails) isWaitStateDetails() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v MessageWaitStateDetails) MarshalJSON() ([]byte, error) {
+	type plain MessageWaitStateDetails
+	return json.Marshal(struct {
+		Choice string `json:"waitStateType"`
+		plain
+	}{"MESSAGE", plain(v)})
+}
+
+// UserTaskWaitStateDetails is a variant of WaitStateDetails.
+type UserTaskWaitStateDetails struct {
+	TaskKey UserTaskKey `json:"taskKey"`
+	// When the task is due.
+	DueDate Nullable[time.Time] `json:"dueDate"`
+}
+
+func (UserTaskWaitStateDetails) isWaitStateDetails() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v UserTaskWaitStateDetails) MarshalJSON() ([]byte, error) {
+	type plain UserTaskWaitStateDetails
+	return json.Marshal(struct {
+		Choice string `json:"waitStateType"`
+		plain
+	}{"USER_TASK", plain(v)})
+}
+
+// TimerWaitStateDetails is a variant of WaitStateDetails.
+type TimerWaitStateDetails struct {
+	// When the timer fires, in milliseconds since 1970.
+	DueDate Nullable[Instant] `json:"dueDate"`
+	// 0 for a timer that fires once, -1 for an endless cycle.
+	Repetitions Nullable[int] `json:"repetitions"`
+}
+
+func (TimerWaitStateDetails) isWaitStateDetails() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v TimerWaitStateDetails) MarshalJSON() ([]byte, error) {
+	type plain TimerWaitStateDetails
+	return json.Marshal(struct {
+		Choice string `json:"waitStateType"`
+		plain
+	}{"TIMER", plain(v)})
+}
+
+// SignalWaitStateDetails is a variant of WaitStateDetails.
+type SignalWaitStateDetails struct {
+	SignalName string `json:"signalName"`
+}
+
+func (SignalWaitStateDetails) isWaitStateDetails() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v SignalWaitStateDetails) MarshalJSON() ([]byte, error) {
+	type plain SignalWaitStateDetails
+	return json.Marshal(struct {
+		Choice string `json:"waitStateType"`
+		plain
+	}{"SIGNAL", plain(v)})
+}
+
+// ConditionWaitStateDetails is a variant of WaitStateDetails.
+type ConditionWaitStateDetails struct {
+	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
+	Expression string                            `json:"expression"`
+	Events     []ConditionWaitStateDetailsEvents `json:"events,omitzero"`
+}
+
+func (ConditionWaitStateDetails) isWaitStateDetails() {}
+
+// MarshalJSON encodes the variant with its discriminator field.
+func (v ConditionWaitStateDetails) MarshalJSON() ([]byte, error) {
+	type plain ConditionWaitStateDetails
+	return json.Marshal(struct {
+		Choice string `json:"waitStateType"`
+		plain
+	}{"CONDITION", plain(v)})
+}
+
+func (UnknownVariant) isWaitStateDetails() {}
+
+func decodeWaitStateDetails(data json.RawMessage) (WaitStateDetails, error) {
+	variant, err := readVariant(data, "waitStateType")
+	switch variant.Type {
+	case "JOB":
+		return decodeAs[JobWaitStateDetails](data)
+	case "MESSAGE":
+		return decodeAs[MessageWaitStateDetails](data)
+	case "USER_TASK":
+		return decodeAs[UserTaskWaitStateDetails](data)
+	case "TIMER":
+		return decodeAs[TimerWaitStateDetails](data)
+	case "SIGNAL":
+		return decodeAs[SignalWaitStateDetails](data)
+	case "CONDITION":
+		return decodeAs[ConditionWaitStateDetails](data)
+	}
+	return variant, err
 }

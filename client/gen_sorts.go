@@ -2,6 +2,47 @@
 
 package client
 
+// AgentDefinitionSortField is a sort field of [AgentDefinitionSearchQuery].
+type AgentDefinitionSortField string
+
+const (
+	AgentDefinitionSortByAgentDefinitionKey          AgentDefinitionSortField = "agentDefinitionKey"
+	AgentDefinitionSortByAgentType                   AgentDefinitionSortField = "agentType"
+	AgentDefinitionSortByName                        AgentDefinitionSortField = "name"
+	AgentDefinitionSortByElementID                   AgentDefinitionSortField = "elementId"
+	AgentDefinitionSortByProcessDefinitionID         AgentDefinitionSortField = "processDefinitionId"
+	AgentDefinitionSortByProcessDefinitionKey        AgentDefinitionSortField = "processDefinitionKey"
+	AgentDefinitionSortByProcessDefinitionVersion    AgentDefinitionSortField = "processDefinitionVersion"
+	AgentDefinitionSortByProcessDefinitionVersionTag AgentDefinitionSortField = "processDefinitionVersionTag"
+	AgentDefinitionSortByTenantID                    AgentDefinitionSortField = "tenantId"
+)
+
+// AgentInstanceHistorySortField is a sort field of [AgentInstanceHistorySearchQuery].
+type AgentInstanceHistorySortField string
+
+const (
+	AgentInstanceHistorySortByProducedAt     AgentInstanceHistorySortField = "producedAt"
+	AgentInstanceHistorySortByHistoryItemKey AgentInstanceHistorySortField = "historyItemKey"
+	AgentInstanceHistorySortByLoopIteration  AgentInstanceHistorySortField = "loopIteration"
+)
+
+// AgentInstanceSortField is a sort field of [AgentInstanceSearchQuery].
+type AgentInstanceSortField string
+
+const (
+	AgentInstanceSortByAgentInstanceKey       AgentInstanceSortField = "agentInstanceKey"
+	AgentInstanceSortByAgentDefinitionKey     AgentInstanceSortField = "agentDefinitionKey"
+	AgentInstanceSortByStatus                 AgentInstanceSortField = "status"
+	AgentInstanceSortByElementID              AgentInstanceSortField = "elementId"
+	AgentInstanceSortByProcessInstanceKey     AgentInstanceSortField = "processInstanceKey"
+	AgentInstanceSortByRootProcessInstanceKey AgentInstanceSortField = "rootProcessInstanceKey"
+	AgentInstanceSortByProcessDefinitionKey   AgentInstanceSortField = "processDefinitionKey"
+	AgentInstanceSortByTenantID               AgentInstanceSortField = "tenantId"
+	AgentInstanceSortByCreationDate           AgentInstanceSortField = "creationDate"
+	AgentInstanceSortByLastUpdatedDate        AgentInstanceSortField = "lastUpdatedDate"
+	AgentInstanceSortByCompletionDate         AgentInstanceSortField = "completionDate"
+)
+
 // AuditLogSortField is a sort field of [AuditLogSearchQueryRequest].
 type AuditLogSortField string
 
@@ -25,6 +66,8 @@ const (
 	AuditLogSortByProcessDefinitionID     AuditLogSortField = "processDefinitionId"
 	AuditLogSortByProcessDefinitionKey    AuditLogSortField = "processDefinitionKey"
 	AuditLogSortByProcessInstanceKey      AuditLogSortField = "processInstanceKey"
+	AuditLogSortByInboundChannelType      AuditLogSortField = "inboundChannelType"
+	AuditLogSortByInboundChannelToolName  AuditLogSortField = "inboundChannelToolName"
 	AuditLogSortByResult                  AuditLogSortField = "result"
 	AuditLogSortByTenantID                AuditLogSortField = "tenantId"
 	AuditLogSortByTimestamp               AuditLogSortField = "timestamp"
@@ -80,6 +123,7 @@ const (
 type CorrelatedMessageSubscriptionSortField string
 
 const (
+	CorrelatedMessageSubscriptionSortByBusinessID           CorrelatedMessageSubscriptionSortField = "businessId"
 	CorrelatedMessageSubscriptionSortByCorrelationKey       CorrelatedMessageSubscriptionSortField = "correlationKey"
 	CorrelatedMessageSubscriptionSortByCorrelationTime      CorrelatedMessageSubscriptionSortField = "correlationTime"
 	CorrelatedMessageSubscriptionSortByElementID            CorrelatedMessageSubscriptionSortField = "elementId"
@@ -113,6 +157,7 @@ const (
 type DecisionInstanceSortField string
 
 const (
+	DecisionInstanceSortByBusinessID                    DecisionInstanceSortField = "businessId"
 	DecisionInstanceSortByDecisionDefinitionID          DecisionInstanceSortField = "decisionDefinitionId"
 	DecisionInstanceSortByDecisionDefinitionKey         DecisionInstanceSortField = "decisionDefinitionKey"
 	DecisionInstanceSortByDecisionDefinitionName        DecisionInstanceSortField = "decisionDefinitionName"
@@ -157,6 +202,16 @@ const (
 	ElementInstanceSortByState                ElementInstanceSortField = "state"
 	ElementInstanceSortByIncidentKey          ElementInstanceSortField = "incidentKey"
 	ElementInstanceSortByTenantID             ElementInstanceSortField = "tenantId"
+)
+
+// ElementInstanceWaitStateSortField is a sort field of [ElementInstanceWaitStateQuery].
+type ElementInstanceWaitStateSortField string
+
+const (
+	ElementInstanceWaitStateSortByElementInstanceKey     ElementInstanceWaitStateSortField = "elementInstanceKey"
+	ElementInstanceWaitStateSortByProcessInstanceKey     ElementInstanceWaitStateSortField = "processInstanceKey"
+	ElementInstanceWaitStateSortByRootProcessInstanceKey ElementInstanceWaitStateSortField = "rootProcessInstanceKey"
+	ElementInstanceWaitStateSortByElementID              ElementInstanceWaitStateSortField = "elementId"
 )
 
 // GlobalTaskListenerSortField is a sort field of [GlobalTaskListenerSearchQueryRequest].
@@ -216,6 +271,7 @@ const (
 type JobSortField string
 
 const (
+	JobSortByCreationTime             JobSortField = "creationTime"
 	JobSortByDeadline                 JobSortField = "deadline"
 	JobSortByDeniedReason             JobSortField = "deniedReason"
 	JobSortByElementID                JobSortField = "elementId"
@@ -228,6 +284,7 @@ const (
 	JobSortByJobKey                   JobSortField = "jobKey"
 	JobSortByKind                     JobSortField = "kind"
 	JobSortByListenerEventType        JobSortField = "listenerEventType"
+	JobSortByPriority                 JobSortField = "priority"
 	JobSortByProcessDefinitionID      JobSortField = "processDefinitionId"
 	JobSortByProcessDefinitionKey     JobSortField = "processDefinitionKey"
 	JobSortByProcessInstanceKey       JobSortField = "processInstanceKey"
@@ -254,14 +311,20 @@ type MessageSubscriptionSortField string
 const (
 	MessageSubscriptionSortByMessageSubscriptionKey   MessageSubscriptionSortField = "messageSubscriptionKey"
 	MessageSubscriptionSortByProcessDefinitionID      MessageSubscriptionSortField = "processDefinitionId"
+	MessageSubscriptionSortByProcessDefinitionName    MessageSubscriptionSortField = "processDefinitionName"
+	MessageSubscriptionSortByProcessDefinitionVersion MessageSubscriptionSortField = "processDefinitionVersion"
 	MessageSubscriptionSortByProcessInstanceKey       MessageSubscriptionSortField = "processInstanceKey"
 	MessageSubscriptionSortByElementID                MessageSubscriptionSortField = "elementId"
 	MessageSubscriptionSortByElementInstanceKey       MessageSubscriptionSortField = "elementInstanceKey"
 	MessageSubscriptionSortByMessageSubscriptionState MessageSubscriptionSortField = "messageSubscriptionState"
+	MessageSubscriptionSortByMessageSubscriptionType  MessageSubscriptionSortField = "messageSubscriptionType"
 	MessageSubscriptionSortByLastUpdatedDate          MessageSubscriptionSortField = "lastUpdatedDate"
 	MessageSubscriptionSortByMessageName              MessageSubscriptionSortField = "messageName"
 	MessageSubscriptionSortByCorrelationKey           MessageSubscriptionSortField = "correlationKey"
 	MessageSubscriptionSortByTenantID                 MessageSubscriptionSortField = "tenantId"
+	MessageSubscriptionSortByToolName                 MessageSubscriptionSortField = "toolName"
+	MessageSubscriptionSortByInboundConnectorType     MessageSubscriptionSortField = "inboundConnectorType"
+	MessageSubscriptionSortByBusinessID               MessageSubscriptionSortField = "businessId"
 )
 
 // ProcessDefinitionInstanceStatisticsSortField is a sort field of [ProcessDefinitionInstanceStatisticsQuery].
@@ -312,10 +375,24 @@ const (
 	ProcessInstanceSortByParentElementInstanceKey    ProcessInstanceSortField = "parentElementInstanceKey"
 	ProcessInstanceSortByStartDate                   ProcessInstanceSortField = "startDate"
 	ProcessInstanceSortByEndDate                     ProcessInstanceSortField = "endDate"
+	ProcessInstanceSortBySuspendedDate               ProcessInstanceSortField = "suspendedDate"
 	ProcessInstanceSortByState                       ProcessInstanceSortField = "state"
 	ProcessInstanceSortByHasIncident                 ProcessInstanceSortField = "hasIncident"
 	ProcessInstanceSortByTenantID                    ProcessInstanceSortField = "tenantId"
 	ProcessInstanceSortByBusinessID                  ProcessInstanceSortField = "businessId"
+)
+
+// ResourceSortField is a sort field of [ResourceSearchQuery].
+type ResourceSortField string
+
+const (
+	ResourceSortByResourceKey   ResourceSortField = "resourceKey"
+	ResourceSortByResourceName  ResourceSortField = "resourceName"
+	ResourceSortByResourceID    ResourceSortField = "resourceId"
+	ResourceSortByVersion       ResourceSortField = "version"
+	ResourceSortByVersionTag    ResourceSortField = "versionTag"
+	ResourceSortByDeploymentKey ResourceSortField = "deploymentKey"
+	ResourceSortByTenantID      ResourceSortField = "tenantId"
 )
 
 // RoleClientSortField is a sort field of [RoleClientSearchQueryRequest].
@@ -409,6 +486,8 @@ const (
 	UserTaskAuditLogSortByProcessDefinitionID     UserTaskAuditLogSortField = "processDefinitionId"
 	UserTaskAuditLogSortByProcessDefinitionKey    UserTaskAuditLogSortField = "processDefinitionKey"
 	UserTaskAuditLogSortByProcessInstanceKey      UserTaskAuditLogSortField = "processInstanceKey"
+	UserTaskAuditLogSortByInboundChannelType      UserTaskAuditLogSortField = "inboundChannelType"
+	UserTaskAuditLogSortByInboundChannelToolName  UserTaskAuditLogSortField = "inboundChannelToolName"
 	UserTaskAuditLogSortByResult                  UserTaskAuditLogSortField = "result"
 	UserTaskAuditLogSortByTenantID                UserTaskAuditLogSortField = "tenantId"
 	UserTaskAuditLogSortByTimestamp               UserTaskAuditLogSortField = "timestamp"
@@ -437,6 +516,7 @@ const (
 	UserTaskSortByDueDate        UserTaskSortField = "dueDate"
 	UserTaskSortByPriority       UserTaskSortField = "priority"
 	UserTaskSortByName           UserTaskSortField = "name"
+	UserTaskSortByBusinessID     UserTaskSortField = "businessId"
 )
 
 // UserTaskVariableSortField is a sort field of [UserTaskVariableSearchQueryRequest].

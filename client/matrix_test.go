@@ -82,6 +82,8 @@ func sample(kind reflect.Type) reflect.Value {
 		v := reflect.New(kind).Elem()
 		v.SetString("1")
 		return v
+	case reflect.Int64:
+		return reflect.ValueOf(int64(1))
 	case reflect.Interface:
 		return reflect.ValueOf(choices[kind])
 	}

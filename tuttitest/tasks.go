@@ -21,7 +21,7 @@ func (i *Instance) Task(elementID string) *Task {
 	i.c.waitIfDirty()
 	q := client.UserTaskSearchQuery{
 		Page:   client.Limit(pageSize),
-		Filter: client.UserTaskFilter{ProcessInstanceKey: i.key, ElementID: elementID},
+		Filter: client.UserTaskFilter{ProcessInstanceKey: client.Eq(i.key), ElementID: elementID},
 	}
 	found := collect(i.c, "user tasks", i.c.internalClient.AllUserTasks(i.c.ctx, q))
 	if len(found) == 0 {

@@ -39,7 +39,7 @@ var driverVariables = tuttitest.Vars{
 	"agent":               map[string]any{"toolCalls": []any{}},
 	"condition":           true,
 	"userSatisfied":       true,
-	"version":             "8.9",
+	"version":             "8.10",
 	"bar":                 "2020-01-01T00:00:00Z",
 	"uniqueId":            "1",
 	"documentReferenceId": "1",

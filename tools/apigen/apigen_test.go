@@ -80,7 +80,7 @@ func TestContractIsAssembled(t *testing.T) {
 }
 
 func TestOperationCount(t *testing.T) {
-	if n := len(build(t).Operations); n != 183 {
-		t.Errorf("%d operations, want 183", n)
+	if n := len(build(t).Operations); n != 244 {
+		t.Errorf("%d operations, want 244", n)
 	}
 }

@@ -1,10 +1,7 @@
 package apigen
 
 import (
-	"bytes"
 	"fmt"
-	"slices"
-	"strings"
 )
 
 // Assemble replaces the descriptions in the OpenAPI document structure by those in prose, and normalizes the document
@@ -24,6 +21,7 @@ func Assemble(structure, prose *Node) error {
 func normalize(document *Node) {
 	relaxKeyUnions(document)
 	for _, path := range document.Get("paths").Members {
+		moveServers(path.Value)
 		for _, method := range path.Value.Members {
 			op := method.Value
 			id := goName(op.Get("operationId").Text())
@@ -76,50 +74,26 @@ func hoistItems(document, schema *Node, name string) {
 	}
 }
 
-// referenceTo returns a reference to an existing schema equal to schema, or else adds schema under name.
+// referenceTo adds schema under name and returns a reference to it. The name never depends on other schemas, so a new
+// API version cannot rename a generated type.
 func referenceTo(document, schema *Node, name string) *Node {
-	all := document.Get("components", "schemas")
-	same := ""
-	for _, m := range all.Members {
-		if sameSchema(document, m.Value, schema) && (same == "" || len(m.Name) < len(same)) {
-			same = m.Name
-		}
-	}
-	if same == "" {
-		same = name
-		all.Members = append(all.Members, Member{name, schema})
-	}
+	document.Get("components", "schemas").Set(name, schema)
 	ref := NewObject()
-	ref.Set("$ref", NewString(schemaPrefix+same))
+	ref.Set("$ref", NewString(schemaPrefix+name))
 	return ref
 }
 
-// sameSchema reports whether a and b are equal, following references and ignoring property order and descriptions.
-func sameSchema(document, a, b *Node) bool {
-	return bytes.Equal(canonical(document, a, 0), canonical(document, b, 0))
-}
-
-// canonical returns an encoding of n that is the same for equal schemas.
-func canonical(document, n *Node, depth int) []byte {
-	if name, ok := strings.CutPrefix(n.Get("$ref").Text(), schemaPrefix); ok && depth < 20 {
-		return canonical(document, document.Get("components", "schemas", name), depth+1)
+// moveServers replaces the servers of a path outside /v2 by the root URL on each of its operations.
+func moveServers(path *Node) {
+	if path.Get("servers") == nil {
+		return
 	}
-	if n.kind == scalarNode {
-		return n.Append(nil, "")
+	path.Remove("servers")
+	root := NewObject()
+	root.Set("url", NewString("/"))
+	for _, method := range path.Members {
+		method.Value.Set("servers", &Node{kind: arrayNode, Items: []*Node{root}})
 	}
-	c := slices.DeleteFunc(slices.Clone(n.Members), func(m Member) bool {
-		return m.Name == "description" && m.Value.kind == scalarNode
-	})
-	slices.SortFunc(c, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
-	var b []byte
-	for _, m := range c {
-		b = append(append(append(b, '{'), m.Name...), canonical(document, m.Value, depth)...)
-	}
-	b = append(b, '[')
-	for _, item := range n.Items {
-		b = append(append(b, ','), canonical(document, item, depth)...)
-	}
-	return append(b, ']')
 }
 
 // describeTags returns the tags of structure, in order, with their descriptions from prose.

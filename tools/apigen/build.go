@@ -41,6 +41,10 @@ func (s *modelBuilder) buildOperation(path string, method Member) (*Operation, e
 	if tags := n.Get("tags").Strings(); len(tags) > 0 {
 		op.Tag = tags[0]
 	}
+	op.FullPath = "/v2" + path
+	if n.Get("servers") != nil {
+		op.FullPath = path
+	}
 	op.StatusDocs = map[int]string{}
 	s.owner = op.GoName
 	if params := n.Get("parameters"); params != nil {
@@ -116,6 +120,7 @@ func (s *modelBuilder) setResponses(op *Operation, responses *Node) error {
 		op.Statuses = append(op.Statuses, status)
 		op.StatusDocs[status] = s.responseDoc(response.Value)
 		if status >= 400 {
+			op.ErrorsHaveResult = op.ErrorsHaveResult || response.Value.Get("content", "application/json") != nil
 			continue
 		}
 		op.Success = append(op.Success, status)
@@ -175,7 +180,14 @@ func (s *modelBuilder) markUsage() {
 		}
 		op.Result.walk(inResponse, func(o *Object) { o.InResponse = true })
 	}
-	// This also drops union variants, whose fields were merged into the union.
+	for _, o := range s.model.Objects {
+		if o.InResponse && o.isResponseUnion() {
+			for _, v := range o.Union.Variants {
+				v.Object.InResponse = true
+			}
+		}
+	}
+	// This also drops the variants of request unions, whose fields were merged into the union.
 	s.model.Objects = slices.DeleteFunc(s.model.Objects, func(o *Object) bool { return !o.InRequest && !o.InResponse })
 	slices.SortFunc(s.model.Objects, func(a, b *Object) int { return strings.Compare(a.Name, b.Name) })
 	slices.SortFunc(s.model.Enums, func(a, b *Enum) int { return strings.Compare(a.Name, b.Name) })

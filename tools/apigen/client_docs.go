@@ -74,8 +74,8 @@ func (c *clientGenerator) docSentence(name, doc string) string {
 	return docSentence(name, doc, "", false)
 }
 
-// unionDoc returns a sentence that lists the variants of a union.
-func (c *clientGenerator) unionDoc(o *Object) string {
+// variantsDoc returns a sentence that lists the variants of a union.
+func variantsDoc(o *Object) string {
 	var names []string
 	for _, v := range o.Union.Variants {
 		names = append(names, "["+v.Object.Name+"]")

@@ -18,9 +18,11 @@ var statusPredicates = []statusPredicate{
 	{401, "IsUnauthorized", "the caller is not authenticated"},
 	{403, "IsForbidden", "the caller lacks permission"},
 	{404, "IsNotFound", "the entity does not exist"},
+	{406, "IsNotAcceptable", "the content is not available in this form"},
 	{409, "IsConflict", "the entity's state does not allow the operation"},
 	{415, "IsUnsupportedMediaType", "the content type is not supported"},
 	{500, "IsInternal", "an internal server error occurred"},
+	{502, "IsBadGateway", "another node could not be reached"},
 	{503, "IsUnavailable", "the cluster is unavailable; nothing was executed"},
 	{504, "IsTimeout", "the cluster timed out; the outcome is unknown"},
 }

@@ -8,13 +8,13 @@ import (
 )
 
 // readOnlyOperations lists the operations without side effects, other than searches and GET requests.
-var readOnlyOperations = []string{"evaluateExpression"}
+var readOnlyOperations = []string{"evaluateExpression", "listSecrets", "resolveSecrets"}
 
 // unthrottledOperations lists the operations that the client never delays, because they reduce the server's load.
 var unthrottledOperations = []string{"completeJob", "failJob", "throwJobError", "updateJob"}
 
 func (c *clientGenerator) emitOperations() *emitter {
-	e := newFile("client", "context", "net/http", "time")
+	e := newFile("client", "context", "net/http", "strconv", "time")
 	for _, op := range c.model.Operations {
 		c.emitParamsType(e, op)
 		c.emitDescriptor(e, op)
@@ -119,7 +119,9 @@ func (c *clientGenerator) emitMethod(e *emitter, op *Operation) {
 		op.GoName, strings.Join(append(args, "opts ...CallOption"), ", "), returns)
 	e.line("r := c.request(&op%s, opts)", op.GoName)
 	for _, p := range op.Params {
-		if p.InPath {
+		if p.InPath && p.Type.Kind == Int64 {
+			e.line("r.segment(%q, strconv.FormatInt(%s, 10))", p.Name, parameterName(p.Name))
+		} else if p.InPath {
 			e.line("r.segment(%q, string(%s))", p.Name, parameterName(p.Name))
 		}
 	}
@@ -161,11 +163,14 @@ func parameterName(name string) string {
 
 func (c *clientGenerator) emitQueryParam(e *emitter, p *Param) {
 	value := "params." + p.GoName
-	if !p.Required {
+	if strings.HasPrefix(c.fieldType(nil, &p.Field), "Opt[") {
+		e.line("if value, ok := %s.Get(); ok {", value)
+		value = "value"
+	} else if !p.Required {
 		e.line("if %s {", map[Kind]string{String: value + ` != ""`, Bool: value}[p.Type.Kind])
 	}
 	switch p.Type.Kind {
-	case String:
+	case String, EnumKind:
 		e.line("r.query(%q, string(%s))", p.Name, value)
 	case Bool:
 		e.line("r.queryBool(%q, %s)", p.Name, value)
@@ -230,7 +235,7 @@ func (c *clientGenerator) emitMethodDoc(e *emitter, op *Operation) {
 		e.comment("", "The result is unset if the status is 204: "+statusDoc(op, statusPredicate{204, "", "there is none"}))
 	}
 	e.line("//")
-	e.line("//\t%s /v2%s", op.Method, op.Path)
+	e.line("//\t%s %s", op.Method, op.FullPath)
 	list := errorStatuses(op)
 	if len(list) == 0 {
 		return

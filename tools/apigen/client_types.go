@@ -11,7 +11,7 @@ import (
 // Integer fields that hold a duration in milliseconds, or a Unix time in milliseconds.
 var (
 	durationFields  = []string{"timeout", "requestTimeout", "retryBackOff", "timeToLive"}
-	timestampFields = []string{"ActivatedJobResult.deadline", "ClockPinRequest.timestamp"}
+	timestampFields = []string{"ActivatedJobResult.deadline", "ClockPinRequest.timestamp", "TimerWaitStateDetails.dueDate"}
 )
 
 // goType returns the Go type of f's value, without a wrapper for absence or null.
@@ -51,7 +51,7 @@ func (c *clientGenerator) valueType(t *Type) string {
 		return "[]" + c.valueType(t.Elem)
 	case Map:
 		return "map[string]" + c.valueType(t.Elem)
-	case AnyJSON:
+	case AnyJSON, StringOrNumber:
 		return "Value"
 	case JSONObject:
 		return "Object"
@@ -182,6 +182,7 @@ func (c *clientGenerator) emitStruct(e *emitter, o *Object) {
 	e.line("}")
 	e.line("")
 	c.emitRequestTimeout(e, o)
+	c.emitUnionFieldDecoder(e, o)
 }
 
 // emitRequestTimeout emits the method that tells the client how long the server may hold the request.
@@ -237,7 +238,7 @@ func defaultText(f *Field) string {
 // emitUnion emits a sealed interface and its variants.
 func (c *clientGenerator) emitUnion(e *emitter, o *Object) {
 	c.declare(o.Name, "a choice")
-	e.comment("", c.typeDoc(o)+" "+c.unionDoc(o))
+	e.comment("", c.typeDoc(o)+" "+variantsDoc(o))
 	e.line("type %s interface {", o.Name)
 	e.line("is%s()", o.Name)
 	if hasTenant(o) {
@@ -248,6 +249,7 @@ func (c *clientGenerator) emitUnion(e *emitter, o *Object) {
 	for _, v := range o.Union.Variants {
 		c.emitVariant(e, o, v)
 	}
+	c.emitUnionDecoder(e, o)
 }
 
 func (c *clientGenerator) emitVariant(e *emitter, o *Object, v *Variant) {

@@ -49,11 +49,22 @@ func (s *modelBuilder) filterType(name string, schema *Node, field string) (*Typ
 	if err != nil {
 		return nil, err
 	}
+	return s.filterOf(elem, one.Items[1]), nil
+}
+
+// filterOf returns the type of a filter on elem with the $operators of the given schema.
+func (s *modelBuilder) filterOf(elem *Type, operators *Node) *Type {
 	t := &Type{Kind: FilterKind, Elem: elem}
-	for _, m := range s.operators(one.Items[1]) {
+	for _, m := range s.operators(operators) {
 		t.Operators = append(t.Operators, m.Name)
 	}
-	return t, nil
+	return t
+}
+
+func isStringOrNumber(schema *Node) bool {
+	one := schema.Get("oneOf")
+	return one != nil && len(one.Items) == 2 &&
+		one.Items[0].Get("type").Text() == "string" && one.Items[1].Get("type").Text() == "number"
 }
 
 // pageProperties holds the property names of pagination schemas.
@@ -129,7 +140,9 @@ func (s *modelBuilder) objectType(name string, schema *Node, field string) (*Typ
 				extra = all.Items[0]
 			}
 			elem, err := s.typeOf(extra, field)
-			return &Type{Kind: Map, Elem: elem}, err
+			t := &Type{Kind: Map, Elem: elem}
+			t.MinLen, t.MaxLen = bounds(schema, "minProperties", "maxProperties")
+			return t, err
 		}
 		if schema.Get("allOf") == nil {
 			if schema.Get("type").Text() == "" {

@@ -35,6 +35,7 @@ const (
 	Map        // Elem; keys are strings
 	AnyJSON
 	JSONObject
+	StringOrNumber
 	FilterKind // Elem, Operators
 	SortKind   // Fields
 	PageKind   // PageModes
@@ -156,7 +157,12 @@ type Operation struct {
 	ResultKind           ResultKind
 	Result               *Type // of a JSONResult: an object or a list
 	RawType              string
+	ErrorsHaveResult     bool   // some error statuses have Result as their body, not a problem detail
+	FullPath             string // Path with its prefix /v2, which the paths below /cluster/v2 lack
 }
+
+// isResponseUnion reports whether o is a union that occurs only in responses.
+func (o *Object) isResponseUnion() bool { return o.Union != nil && !o.InRequest }
 
 // walk calls visit for o and each object reachable from it that is not in seen.
 func (o *Object) walk(seen map[*Object]bool, visit func(*Object)) {

@@ -91,6 +91,10 @@ func (s *modelBuilder) typeOf(n *Node, field string) (*Type, error) {
 		return s.keyType(name, schema)
 	case isFilter(s, schema):
 		return s.filterType(name, schema, field)
+	case isStringOrNumber(schema):
+		return &Type{Kind: StringOrNumber}, nil
+	case isStringOrNumber(schema.Get("properties", "$eq")):
+		return s.filterOf(&Type{Kind: StringOrNumber}, schema), nil
 	case name != "" && isPage(s, schema):
 		return pageType(s, schema), nil
 	case schema.Get("enum") != nil:
@@ -160,7 +164,7 @@ func (s *modelBuilder) enumType(name string, schema *Node, field string) *Type {
 	values := schema.Get("enum").Strings()
 	if name == "" {
 		name = s.owner + goName(field)
-		for _, suffix := range []string{"Filter", "Result", "Response"} {
+		for _, suffix := range []string{"Filter", "FilterFields", "Result", "Response"} {
 			if !strings.HasSuffix(s.owner, suffix) {
 				continue
 			}

@@ -71,6 +71,11 @@ func joinQuoted(values []string) string {
 func (s *serverGenerator) emitStructs() *emitter {
 	e := newFile("contract", "time")
 	for _, o := range s.model.Objects {
+		if o.isResponseUnion() {
+			e.comment("", o.Name+" is a union. "+variantsDoc(o))
+			e.line("type %s struct{ Variant }\n", o.Name)
+			continue
+		}
 		doc := docSentence(o.Name, o.Doc, "", false)
 		if o.Union != nil {
 			doc = strings.TrimSpace(doc + "\n" + unionDoc(o.Union))
@@ -133,7 +138,7 @@ func (s *serverGenerator) goType(t *Type) string {
 		return "[]" + s.goType(t.Elem)
 	case Map:
 		return "map[string]" + s.goType(t.Elem)
-	case AnyJSON, JSONObject:
+	case AnyJSON, JSONObject, StringOrNumber:
 		return "JSON"
 	case FilterKind:
 		return "Filter[" + s.goType(t.Elem) + "]"

@@ -54,7 +54,9 @@ func (s *serverGenerator) emitDecoder(e *emitter, o *Object) {
 		}
 	}
 	e.line("if !r.openObject() {\nreturn\n}")
-	e.line("var seen uint64")
+	if len(o.Fields) > 0 {
+		e.line("var seen uint64")
+	}
 	e.line("for r.nextField() {\nswitch string(r.name) {")
 	for i, f := range o.Fields {
 		e.line("case %q:", f.Name)
@@ -155,6 +157,10 @@ func (s *serverGenerator) decodeExpr(t *Type) string {
 		return "r.raw()"
 	case JSONObject:
 		return "r.rawObject()"
+	case StringOrNumber:
+		return "r.stringOrNumber()"
+	case Map:
+		return fmt.Sprintf("readMap(r, %s, %s)", s.listRule(t), s.decodeFunc(t.Elem))
 	case ObjectKind:
 		return "readObject[" + t.Object.Name + "](r)"
 	case List:
@@ -216,9 +222,7 @@ func (s *serverGenerator) emitUnionChecks(e *emitter, o *Object) {
 	if u.Discriminator == "" {
 		var choice uint64
 		for _, v := range u.Variants {
-			for _, name := range v.Required {
-				choice |= 1 << uint(bit[name])
-			}
+			choice |= 1 << uint(bit[v.Required[0]]) // the handler tells apart variants that share this field
 		}
 		e.line("r.checkOneOf(&%s, seen, %#x)", fieldTableName(o), choice)
 		return

@@ -6,7 +6,7 @@ import "fmt"
 func (s *serverGenerator) emitEncoders() *emitter {
 	e := newFile("contract")
 	for _, o := range s.model.Objects {
-		if o.InResponse {
+		if o.InResponse && !o.isResponseUnion() {
 			s.emitEncoder(e, o)
 		}
 	}
@@ -118,7 +118,7 @@ func (s *serverGenerator) encodeFunc(t *Type) string {
 		return "appendTime"
 	case KeyKind:
 		return "appendKey"
-	case AnyJSON:
+	case AnyJSON, StringOrNumber:
 		return "appendJSON"
 	case JSONObject:
 		return "appendJSONObject"

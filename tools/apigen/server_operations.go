@@ -7,7 +7,7 @@ import (
 
 // emitOperations emits the inputs, the handlers and the table of operations.
 func (s *serverGenerator) emitOperations() *emitter {
-	e := newFile("contract", "context", "mime/multipart", "time")
+	e := newFile("contract", "context", "math", "mime/multipart", "time")
 	for _, op := range s.model.Operations {
 		s.emitInputType(e, op)
 	}
@@ -57,9 +57,13 @@ func formParts(o *Object) string {
 func (s *serverGenerator) emitParamDecoding(e *emitter, p *Param) {
 	target := "in." + p.GoName
 	if p.InPath {
-		if p.Type.Kind == KeyKind {
+		switch p.Type.Kind {
+		case KeyKind:
 			e.line("%s = %s(p.pathKey(%q))", target, p.Type.Name, p.Name)
-		} else {
+		case Int64:
+			low, high := numberBounds(p.Type)
+			e.line("%s = p.pathInteger(%q, %s, %s)", target, p.Name, low, high)
+		default:
 			e.line("%s = p.pathString(%q, %s)", target, p.Name, s.stringRule(p.Type))
 		}
 		return
@@ -68,6 +72,8 @@ func (s *serverGenerator) emitParamDecoding(e *emitter, p *Param) {
 	switch p.Type.Kind {
 	case String:
 		read = fmt.Sprintf("p.queryString(%q, %t, %s)", p.Name, p.Required, s.stringRule(p.Type))
+	case EnumKind:
+		read = fmt.Sprintf("queryEnum[%s](&p, %q, %t, %s)", s.goType(p.Type), p.Name, p.Required, enumValuesName(p.Type.Enum))
 	case Bool:
 		read = fmt.Sprintf("p.queryBool(%q, %t)", p.Name, p.Required)
 	case Time:
@@ -95,7 +101,7 @@ func (s *serverGenerator) resultType(op *Operation) string {
 		if op.Result.Kind == ObjectKind {
 			t = "*" + op.Result.Object.Name
 		}
-		if jsonSuccesses(op) > 1 {
+		if choosesStatus(op) {
 			t = "*WithStatus[" + t[1:] + "]"
 		}
 		return t
@@ -103,15 +109,15 @@ func (s *serverGenerator) resultType(op *Operation) string {
 	return ""
 }
 
-// jsonSuccesses counts the success statuses of op that have a response body.
-func jsonSuccesses(op *Operation) int {
+// choosesStatus reports whether the result of op can be sent with more than one status.
+func choosesStatus(op *Operation) bool {
 	n := 0
 	for _, status := range op.Success {
 		if status != 204 {
 			n++
 		}
 	}
-	return n
+	return n > 1 || op.ErrorsHaveResult
 }
 
 func (s *serverGenerator) emitHandlers(e *emitter) {
@@ -135,7 +141,7 @@ func (s *serverGenerator) emitOperationTable(e *emitter) {
 	e.line("var Operations = [...]Operation{")
 	for _, op := range s.model.Operations {
 		e.line("{")
-		e.line("ID: %q, Method: %q, Path: %q,", op.ID, op.Method, op.Path)
+		e.line("ID: %q, Method: %q, Path: %q, FullPath: %q,", op.ID, op.Method, op.Path, op.FullPath)
 		e.line("Tag: %q, Summary: %q, Since: %q,", op.Tag, op.Summary, op.Since)
 		switch op.BodyKind {
 		case JSONBody:
@@ -158,7 +164,7 @@ func (s *serverGenerator) handlerCallExpr(op *Operation) string {
 	switch {
 	case op.ResultKind == RawResult:
 		return fmt.Sprintf("serveRaw(ctx, q, %d, %t, h.%s)", op.Success[0], allowsNoContent, op.GoName)
-	case op.ResultKind == JSONResult && jsonSuccesses(op) > 1:
+	case op.ResultKind == JSONResult && choosesStatus(op):
 		return fmt.Sprintf("serveWithStatus(ctx, q, %d, h.%s)", op.Success[0], op.GoName)
 	case op.ResultKind == JSONResult:
 		return fmt.Sprintf("serveJSON(ctx, q, %d, %t, h.%s)", op.Success[0], allowsNoContent, op.GoName)

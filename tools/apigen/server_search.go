@@ -30,6 +30,8 @@ func (s *serverGenerator) emitConditions(e *emitter, o *Object) {
 		switch {
 		case f.Type.Kind == FilterKind:
 			e.line("c = addFilter(c, %q, %s, %s)", f.Name, value, s.valueConverter(f.Type.Elem))
+		case f.Type.Kind == Map:
+			e.line("c = addEntries(c, %q, %s)", f.Name, value)
 		case f.Type.Kind == List && f.Type.Elem.Kind == ObjectKind && f.Type.Elem.Object.Name == variableFilter:
 			e.line("c = addVariables(c, %q, %s)", f.Name, value)
 		case f.Type.Kind == List && f.Type.Elem.Kind == ObjectKind:

@@ -98,7 +98,7 @@ func TestRowRoundTrip(t *testing.T) {
 	}
 }
 
-// Camunda 8.9 documents 81 pairs of resource type and permission.
+// Camunda 8.9 documents 81 pairs of resource type and permission, and 8.10 adds ten.
 func TestPermissionsMatchContract(t *testing.T) {
 	pairs := 0
 	for _, r := range Resources() {
@@ -108,8 +108,8 @@ func TestPermissionsMatchContract(t *testing.T) {
 			}
 		}
 	}
-	if pairs != 81 {
-		t.Errorf("%d pairs of resource and permission, want 81", pairs)
+	if pairs != 91 {
+		t.Errorf("%d pairs of resource and permission, want 91", pairs)
 	}
 	admin := Defaults().Access(Defaults().Profile(Principal{Ref: Ref{TypeRole, Admin}}), Checks{Authorizations: true})
 	for _, r := range Resources() {

@@ -25,10 +25,12 @@ var permissions = func() map[Resource][]Permission {
 	for resource, list := range map[Resource]string{
 		contract.ResourceTypeAuditLog:      "READ",
 		contract.ResourceTypeAuthorization: crud,
+		contract.ResourceTypeBackup:        "CREATE READ DELETE RESTORE",
 		contract.ResourceTypeBatch: "CREATE READ UPDATE CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE " +
 			"CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE " +
 			"CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE " +
 			"CREATE_BATCH_OPERATION_RESOLVE_INCIDENT " +
+			"CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE CREATE_BATCH_OPERATION_UPDATE_JOB " +
 			"CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION " +
 			"CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION",
 		contract.ResourceTypeClusterVariable: crud,
@@ -37,6 +39,7 @@ var permissions = func() map[Resource][]Permission {
 			"READ_DECISION_INSTANCE DELETE_DECISION_INSTANCE",
 		contract.ResourceTypeDecisionRequirementsDefinition: "READ",
 		contract.ResourceTypeDocument:                       "CREATE READ DELETE",
+		contract.ResourceTypeExporter:                       "PAUSE",
 		contract.ResourceTypeExpression:                     "EVALUATE",
 		contract.ResourceTypeGlobalListener: "CREATE_TASK_LISTENER READ_TASK_LISTENER " +
 			"UPDATE_TASK_LISTENER DELETE_TASK_LISTENER",
@@ -44,10 +47,11 @@ var permissions = func() map[Resource][]Permission {
 		contract.ResourceTypeMappingRule: crud,
 		contract.ResourceTypeMessage:     "CREATE READ",
 		contract.ResourceTypeProcessDefinition: "CREATE_PROCESS_INSTANCE READ_PROCESS_DEFINITION READ_PROCESS_INSTANCE " +
-			"UPDATE_PROCESS_INSTANCE MODIFY_PROCESS_INSTANCE " +
+			"UPDATE_PROCESS_INSTANCE MODIFY_PROCESS_INSTANCE SUSPEND_PROCESS_INSTANCE " +
 			"CANCEL_PROCESS_INSTANCE DELETE_PROCESS_INSTANCE READ_USER_TASK UPDATE_USER_TASK CLAIM_USER_TASK COMPLETE_USER_TASK",
 		contract.ResourceTypeResource: "CREATE READ DELETE_PROCESS DELETE_DRD DELETE_FORM DELETE_RESOURCE",
 		contract.ResourceTypeRole:     crud,
+		contract.ResourceTypeSecret:   "READ REVEAL",
 		contract.ResourceTypeSystem:   "READ READ_USAGE_METRIC READ_JOB_METRIC UPDATE",
 		contract.ResourceTypeTenant:   crud,
 		contract.ResourceTypeUser:     crud,

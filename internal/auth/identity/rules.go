@@ -17,15 +17,16 @@ func RuleOf(operation string) Rule { return rules[operation] }
 // rules maps operation ids to rules. Each entry has a resource type and its alternative permissions, optionally the
 // same for USER_TASK, and then the operations.
 var rules = parseRules(`
-authenticated: getAuthentication getSystemConfiguration getTopology
-public: createAdminUser getLicense getStatus
+authenticated: getAuthentication getSystemConfiguration getTopology getClusterTopology searchOwnAuthorizations
+public: createAdminUser getLicense getStatus getClusterStatus getClusterUpgradeStatus
+PROCESS_DEFINITION SUSPEND_PROCESS_INSTANCE: resumeProcessInstance suspendProcessInstance
 PROCESS_DEFINITION CANCEL_PROCESS_INSTANCE: cancelProcessInstance
 PROCESS_DEFINITION CREATE_PROCESS_INSTANCE,UPDATE_PROCESS_INSTANCE: broadcastSignal correlateMessage
 PROCESS_DEFINITION CREATE_PROCESS_INSTANCE: createProcessInstance evaluateConditionals
 PROCESS_DEFINITION DELETE_PROCESS_INSTANCE: deleteProcessInstance
 PROCESS_DEFINITION MODIFY_PROCESS_INSTANCE: modifyProcessInstance
 PROCESS_DEFINITION READ_PROCESS_DEFINITION: getProcessDefinition getProcessDefinitionXML getStartProcessForm
-    searchProcessDefinitions
+    searchProcessDefinitions getAgentDefinition searchAgentDefinitions
 PROCESS_DEFINITION READ_PROCESS_INSTANCE: getElementInstance getIncident getJobErrorStatistics
     getProcessDefinitionInstanceStatistics
     getProcessDefinitionInstanceVersionStatistics getProcessDefinitionMessageSubscriptionStatistics
@@ -35,9 +36,10 @@ PROCESS_DEFINITION READ_PROCESS_INSTANCE: getElementInstance getIncident getJobE
     getProcessInstanceStatisticsByError getVariable searchCorrelatedMessageSubscriptions
     searchElementInstanceIncidents searchElementInstances
     searchIncidents searchJobs searchMessageSubscriptions searchProcessInstanceIncidents searchProcessInstances
-    searchVariables
+    searchVariables getAgentInstance searchAgentInstances searchAgentInstanceHistory
+    searchElementInstanceWaitStates getProcessInstanceWaitStateStatistics searchProcessDefinitionVariableNames
 PROCESS_DEFINITION UPDATE_PROCESS_INSTANCE: activateAdHocSubProcessActivities activateJobs completeJob
-    createElementInstanceVariables failJob
+    createElementInstanceVariables failJob assignProcessInstanceBusinessId createAgentInstance updateAgentInstance
     migrateProcessInstance resolveIncident resolveProcessInstanceIncidents throwJobError updateJob
 PROCESS_DEFINITION READ_USER_TASK USER_TASK READ: getUserTask getUserTaskForm searchUserTaskAuditLogs
     searchUserTaskEffectiveVariables
@@ -50,6 +52,14 @@ AUTHORIZATION CREATE: createAuthorization
 AUTHORIZATION READ: getAuthorization searchAuthorizations
 AUTHORIZATION UPDATE: updateAuthorization
 AUTHORIZATION DELETE: deleteAuthorization
+BACKUP CREATE: takeRuntimeBackup takeHistoryBackup syncRuntimeBackupState
+    takeRuntimeBackupAsClusterAdmin takeHistoryBackupAsClusterAdmin syncRuntimeBackupStateAsClusterAdmin
+BACKUP READ: listRuntimeBackups listHistoryBackups getRuntimeBackup getHistoryBackup getRuntimeBackupState
+    listRuntimeBackupsAsClusterAdmin listHistoryBackupsAsClusterAdmin getRuntimeBackupAsClusterAdmin
+    getHistoryBackupAsClusterAdmin getRuntimeBackupStateAsClusterAdmin
+BACKUP DELETE: deleteRuntimeBackup deleteHistoryBackup deleteRuntimeBackupState
+    deleteRuntimeBackupAsClusterAdmin deleteHistoryBackupAsClusterAdmin deleteRuntimeBackupStateAsClusterAdmin
+BACKUP RESTORE: restore getRestoreStatus restoreAsClusterAdmin
 BATCH READ: getBatchOperation searchBatchOperationItems searchBatchOperations
 BATCH UPDATE: cancelBatchOperation resumeBatchOperation suspendBatchOperation
 BATCH CREATE,CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE: deleteDecisionInstancesBatchOperation
@@ -58,6 +68,9 @@ BATCH CREATE,CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE: deleteProcessInstan
 BATCH CREATE,CREATE_BATCH_OPERATION_RESOLVE_INCIDENT: resolveIncidentsBatchOperation
 BATCH CREATE,CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE: migrateProcessInstancesBatchOperation
 BATCH CREATE,CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE: modifyProcessInstancesBatchOperation
+BATCH CREATE,CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE: suspendProcessInstancesBatchOperation
+    resumeProcessInstancesBatchOperation
+BATCH CREATE,CREATE_BATCH_OPERATION_UPDATE_JOB: updateJobsBatchOperation
 CLUSTER_VARIABLE CREATE: createGlobalClusterVariable createTenantClusterVariable
 CLUSTER_VARIABLE READ: getGlobalClusterVariable getTenantClusterVariable searchClusterVariables
 CLUSTER_VARIABLE UPDATE: updateGlobalClusterVariable updateTenantClusterVariable
@@ -70,6 +83,8 @@ DECISION_REQUIREMENTS_DEFINITION READ: getDecisionRequirements getDecisionRequir
 DOCUMENT CREATE: createDocument createDocumentLink createDocuments
 DOCUMENT READ: getDocument
 DOCUMENT DELETE: deleteDocument
+EXPORTER PAUSE: getExportingStatus pauseExporting resumeExporting
+    getClusterExportingStatus pauseClusterExporting resumeClusterExporting
 EXPRESSION EVALUATE: evaluateExpression
 GLOBAL_LISTENER CREATE_TASK_LISTENER: createGlobalTaskListener
 GLOBAL_LISTENER READ_TASK_LISTENER: getGlobalTaskListener searchGlobalTaskListeners
@@ -88,7 +103,7 @@ MAPPING_RULE UPDATE: updateMappingRule
 MAPPING_RULE DELETE: deleteMappingRule
 MESSAGE CREATE: publishMessage
 RESOURCE CREATE: createDeployment
-RESOURCE READ: getResource getResourceContent
+RESOURCE READ: getResource getResourceContent getResourceContentBinary searchResources getFormByKey
 RESOURCE DELETE_PROCESS,DELETE_DRD,DELETE_FORM,DELETE_RESOURCE: deleteResource
 ROLE READ: getRole searchClientsForRole searchGroupsForRole searchRoles searchRolesForGroup searchRolesForTenant
     searchUsersForRole
@@ -97,7 +112,11 @@ ROLE UPDATE: assignRoleToClient assignRoleToGroup assignRoleToMappingRule assign
     unassignRoleFromGroup
     unassignRoleFromMappingRule unassignRoleFromUser updateRole
 ROLE DELETE: deleteRole
-SYSTEM UPDATE: pinClock resetClock
+SECRET READ: listSecrets
+SECRET REVEAL: resolveSecrets
+SYSTEM READ: getClusterRebalance
+SYSTEM UPDATE: pinClock resetClock changeClusterMode changeClusterModeAsClusterAdmin
+    triggerClusterRebalance cancelClusterRebalance
 SYSTEM READ_JOB_METRIC: getGlobalJobStatistics getJobTimeSeriesStatistics getJobTypeStatistics getJobWorkerStatistics
 SYSTEM READ_USAGE_METRIC: getUsageMetrics
 TENANT CREATE: createTenant

@@ -4,9 +4,86 @@ package catalog
 
 var operations = [...]Operation{
 	{
+		ID: "getAgentDefinition", Method: "GET", Path: "/agent-definitions/{agentDefinitionKey}", Summary: "Get an agent definition",
+	},
+	{
+		ID: "searchAgentDefinitions", Method: "POST", Path: "/agent-definitions/search", Summary: "Search agent definitions",
+		Paged: true,
+		Sort:  []string{"agentDefinitionKey", "agentType", "name", "elementId", "processDefinitionId", "processDefinitionKey", "processDefinitionVersion", "processDefinitionVersionTag", "tenantId"},
+		Filter: []Field{
+			{Name: "agentDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "agentType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AI_AGENT_SUB_PROCESS", "AI_AGENT_TASK", "EXTERNAL_AGENT"}},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionVersion", Kind: Number, Doc: "", Filter: true},
+			{Name: "processDefinitionVersionTag", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "createAgentInstance", Method: "POST", Path: "/agent-instances", Summary: "Create an agent instance",
+		Body: []Field{
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Required: true},
+			{Name: "jobKey", Kind: Text, Doc: "", Required: true},
+			{Name: "jobLeaseToken", Kind: Text, Doc: "Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.", Required: true},
+			{Name: "history", Kind: JSON, Doc: "", Required: true},
+		},
+	},
+	{
+		ID: "getAgentInstance", Method: "GET", Path: "/agent-instances/{agentInstanceKey}", Summary: "Get an agent instance",
+	},
+	{
+		ID: "updateAgentInstance", Method: "PATCH", Path: "/agent-instances/{agentInstanceKey}", Summary: "Update an agent instance",
+		Body: []Field{
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Required: true},
+			{Name: "status", Kind: Text, Doc: "", Choices: []string{"IDLE", "THINKING", "TOOL_CALLING", "TOOL_DISCOVERY"}},
+			{Name: "jobKey", Kind: Text, Doc: "", Required: true},
+			{Name: "jobLeaseToken", Kind: Text, Doc: "Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.", Required: true},
+			{Name: "history", Kind: JSON, Doc: ""},
+		},
+	},
+	{
+		ID: "searchAgentInstances", Method: "POST", Path: "/agent-instances/search", Summary: "Search agent instances",
+		Paged: true,
+		Sort:  []string{"agentInstanceKey", "agentDefinitionKey", "status", "elementId", "processInstanceKey", "rootProcessInstanceKey", "processDefinitionKey", "tenantId", "creationDate", "lastUpdatedDate", "completionDate"},
+		Filter: []Field{
+			{Name: "agentInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "agentDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "status", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"UNKNOWN", "COMPLETED", "IDLE", "INITIALIZING", "THINKING", "TOOL_CALLING", "TOOL_DISCOVERY"}},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "rootProcessInstanceKey", Kind: Text, Doc: "The root instance of the call hierarchy; null if unknown.", Filter: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "creationDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "lastUpdatedDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "completionDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "elementInstanceKeys", Kind: JSON, Doc: ""},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionVersion", Kind: Number, Doc: "", Filter: true},
+			{Name: "processDefinitionVersionTag", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "searchAgentInstanceHistory", Method: "POST", Path: "/agent-instances/{agentInstanceKey}/history/search", Summary: "Search an agent's history",
+		Paged: true,
+		Sort:  []string{"producedAt", "historyItemKey", "loopIteration"},
+		Filter: []Field{
+			{Name: "historyItemKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "role", Kind: Text, Doc: "", Filter: true, Choices: []string{"USER", "ASSISTANT", "TOOL_RESULT", "CONFIGURATION"}},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "loopIteration", Kind: Number, Doc: "The number of the agent's loop iteration.", Filter: true},
+			{Name: "commitStatus", Kind: Text, Doc: "PENDING until the job ends; then COMMITTED if the job completed under the item's lease, otherwise DISCARDED.", Filter: true, Choices: []string{"COMMITTED", "PENDING", "DISCARDED"}},
+			{Name: "producedAt", Kind: Time, Doc: "", Filter: true},
+		},
+	},
+	{
 		ID: "searchAuditLogs", Method: "POST", Path: "/audit-logs/search", Summary: "Search the audit log",
 		Paged: true,
-		Sort:  []string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "result", "tenantId", "timestamp", "userTaskKey"},
+		Sort:  []string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "inboundChannelType", "inboundChannelToolName", "result", "tenantId", "timestamp", "userTaskKey"},
 		Filter: []Field{
 			{Name: "auditLogKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
@@ -25,7 +102,7 @@ var operations = [...]Operation{
 			{Name: "deploymentKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "formKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "resourceKey", Kind: Text, Doc: "", Filter: true},
-			{Name: "batchOperationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}},
+			{Name: "batchOperationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "RESUME_PROCESS_INSTANCE", "SUSPEND_PROCESS_INSTANCE", "UPDATE_JOB", "UPDATE_VARIABLE"}},
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "userTaskKey", Kind: Text, Doc: "", Filter: true},
@@ -37,6 +114,8 @@ var operations = [...]Operation{
 			{Name: "relatedEntityKey", Kind: Text, Doc: "The key or id of a related entity.", Filter: true},
 			{Name: "relatedEntityType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AUTHORIZATION", "BATCH", "DECISION", "GROUP", "INCIDENT", "JOB", "MAPPING_RULE", "PROCESS_INSTANCE", "RESOURCE", "ROLE", "TENANT", "USER", "USER_TASK", "VARIABLE", "CLIENT"}},
 			{Name: "entityDescription", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "inboundChannelType", Kind: Text, Doc: "MCP if an MCP tool issued the command.", Filter: true, Like: true},
+			{Name: "inboundChannelToolName", Kind: Text, Doc: "The name of the MCP tool that issued the command.", Filter: true, Like: true},
 		},
 	},
 	{
@@ -46,13 +125,25 @@ var operations = [...]Operation{
 		ID: "getAuthentication", Method: "GET", Path: "/authentication/me", Summary: "Get the current user",
 	},
 	{
+		ID: "searchOwnAuthorizations", Method: "POST", Path: "/authentication/me/authorizations/search", Summary: "Search the caller's authorizations",
+		Paged: true,
+		Sort:  []string{"ownerId", "ownerType", "resourceId", "resourcePropertyName", "resourceType"},
+		Filter: []Field{
+			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule."},
+			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}},
+			{Name: "resourceIds", Kind: Text, Doc: "", List: true},
+			{Name: "resourcePropertyNames", Kind: Text, Doc: "", List: true},
+			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BACKUP", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPORTER", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SECRET", "SYSTEM", "TENANT", "USER", "USER_TASK"}},
+		},
+	},
+	{
 		ID: "createAuthorization", Method: "POST", Path: "/authorizations", Summary: "Create an authorization",
 		Body: []Field{
 			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule.", Required: true},
 			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}, Required: true},
 			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all."},
-			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}, Required: true},
-			{Name: "permissionTypes", Kind: Text, Doc: "", List: true, Choices: []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}, Required: true},
+			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BACKUP", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPORTER", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SECRET", "SYSTEM", "TENANT", "USER", "USER_TASK"}, Required: true},
+			{Name: "permissionTypes", Kind: Text, Doc: "", List: true, Choices: []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_UPDATE_JOB", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "PAUSE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "RESTORE", "REVEAL", "SUSPEND_PROCESS_INSTANCE", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}, Required: true},
 			{Name: "resourcePropertyName", Kind: Text, Doc: "The property that selects the resources, instead of an id."},
 		},
 	},
@@ -65,7 +156,7 @@ var operations = [...]Operation{
 			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}},
 			{Name: "resourceIds", Kind: Text, Doc: "", List: true},
 			{Name: "resourcePropertyNames", Kind: Text, Doc: "", List: true},
-			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}},
+			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BACKUP", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPORTER", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SECRET", "SYSTEM", "TENANT", "USER", "USER_TASK"}},
 		},
 	},
 	{
@@ -74,8 +165,8 @@ var operations = [...]Operation{
 			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule.", Required: true},
 			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}, Required: true},
 			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all."},
-			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}, Required: true},
-			{Name: "permissionTypes", Kind: Text, Doc: "", List: true, Choices: []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}, Required: true},
+			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BACKUP", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPORTER", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SECRET", "SYSTEM", "TENANT", "USER", "USER_TASK"}, Required: true},
+			{Name: "permissionTypes", Kind: Text, Doc: "", List: true, Choices: []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_UPDATE_JOB", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "PAUSE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "RESTORE", "REVEAL", "SUSPEND_PROCESS_INSTANCE", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}, Required: true},
 			{Name: "resourcePropertyName", Kind: Text, Doc: "The property that selects the resources, instead of an id."},
 		},
 	},
@@ -86,6 +177,52 @@ var operations = [...]Operation{
 		ID: "deleteAuthorization", Method: "DELETE", Path: "/authorizations/{authorizationKey}", Summary: "Delete an authorization",
 	},
 	{
+		ID: "takeRuntimeBackup", Method: "POST", Path: "/backups/runtime", Summary: "Take a runtime backup",
+		Body: []Field{
+			{Name: "backupId", Kind: Number, Doc: ""},
+		},
+	},
+	{
+		ID: "listRuntimeBackups", Method: "GET", Path: "/backups/runtime", Summary: "List runtime backups",
+		Query: []Field{
+			{Name: "prefix", Kind: Text, Doc: "Only backups whose id starts with these digits, followed by *: 17*."},
+		},
+	},
+	{
+		ID: "getRuntimeBackupState", Method: "GET", Path: "/backups/runtime/state", Summary: "Get the backup state",
+	},
+	{
+		ID: "deleteRuntimeBackupState", Method: "DELETE", Path: "/backups/runtime/state", Summary: "Reset the backup state",
+	},
+	{
+		ID: "syncRuntimeBackupState", Method: "POST", Path: "/backups/runtime/state/sync", Summary: "Reload the backup state",
+	},
+	{
+		ID: "getRuntimeBackup", Method: "GET", Path: "/backups/runtime/{backupId}", Summary: "Get a runtime backup",
+	},
+	{
+		ID: "deleteRuntimeBackup", Method: "DELETE", Path: "/backups/runtime/{backupId}", Summary: "Delete a runtime backup",
+	},
+	{
+		ID: "takeHistoryBackup", Method: "POST", Path: "/backups/history", Summary: "Take a history backup",
+		Body: []Field{
+			{Name: "backupId", Kind: Number, Doc: "", Required: true},
+		},
+	},
+	{
+		ID: "listHistoryBackups", Method: "GET", Path: "/backups/history", Summary: "List history backups",
+		Query: []Field{
+			{Name: "prefix", Kind: Text, Doc: "Only backups whose id starts with these digits, followed by *: 17*."},
+			{Name: "verbose", Kind: Flag, Doc: "Whether to include details. The default is true."},
+		},
+	},
+	{
+		ID: "getHistoryBackup", Method: "GET", Path: "/backups/history/{backupId}", Summary: "Get a history backup",
+	},
+	{
+		ID: "deleteHistoryBackup", Method: "DELETE", Path: "/backups/history/{backupId}", Summary: "Delete a history backup",
+	},
+	{
 		ID: "searchBatchOperationItems", Method: "POST", Path: "/batch-operation-items/search", Summary: "Search items of batch operations",
 		Paged: true,
 		Sort:  []string{"batchOperationKey", "itemKey", "processInstanceKey", "processedDate", "state"},
@@ -94,7 +231,7 @@ var operations = [...]Operation{
 			{Name: "itemKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "CANCELED", "FAILED"}},
-			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}},
+			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "RESUME_PROCESS_INSTANCE", "SUSPEND_PROCESS_INSTANCE", "UPDATE_JOB", "UPDATE_VARIABLE"}},
 		},
 	},
 	{
@@ -103,7 +240,7 @@ var operations = [...]Operation{
 		Sort:  []string{"batchOperationKey", "operationType", "state", "startDate", "endDate", "actorType", "actorId"},
 		Filter: []Field{
 			{Name: "batchOperationKey", Kind: Text, Doc: "", Filter: true},
-			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}},
+			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "RESUME_PROCESS_INSTANCE", "SUSPEND_PROCESS_INSTANCE", "UPDATE_JOB", "UPDATE_VARIABLE"}},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "CANCELED", "COMPLETED", "CREATED", "FAILED", "PARTIALLY_COMPLETED", "SUSPENDED"}},
 			{Name: "actorType", Kind: Text, Doc: "", Choices: []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}},
 			{Name: "actorId", Kind: Text, Doc: "The username or client id of the actor.", Filter: true, Like: true},
@@ -135,6 +272,8 @@ var operations = [...]Operation{
 		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
+			{Name: "metadata", Kind: JSON, Doc: "Up to 100 strings or numbers to search by. Expressions cannot read them."},
+			{Name: "kind", Kind: Text, Doc: "SECRET_REFERENCE if the value may contain secret references. The default is JSON.", Choices: []string{"JSON", "SECRET_REFERENCE"}},
 		},
 	},
 	{
@@ -144,6 +283,7 @@ var operations = [...]Operation{
 		ID: "updateGlobalClusterVariable", Method: "PUT", Path: "/cluster-variables/global/{name}", Summary: "Update a global cluster variable",
 		Body: []Field{
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
+			{Name: "metadata", Kind: JSON, Doc: "Replaces all metadata. If omitted, the metadata is kept."},
 		},
 	},
 	{
@@ -162,6 +302,8 @@ var operations = [...]Operation{
 			{Name: "scope", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"GLOBAL", "TENANT"}},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "isTruncated", Kind: Flag, Doc: "Whether the value was truncated. Get the variable to read the full value."},
+			{Name: "metadata", Kind: JSON, Doc: ""},
+			{Name: "kind", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"JSON", "SECRET_REFERENCE"}},
 		},
 	},
 	{
@@ -169,6 +311,8 @@ var operations = [...]Operation{
 		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
+			{Name: "metadata", Kind: JSON, Doc: "Up to 100 strings or numbers to search by. Expressions cannot read them."},
+			{Name: "kind", Kind: Text, Doc: "SECRET_REFERENCE if the value may contain secret references. The default is JSON.", Choices: []string{"JSON", "SECRET_REFERENCE"}},
 		},
 	},
 	{
@@ -178,6 +322,7 @@ var operations = [...]Operation{
 		ID: "updateTenantClusterVariable", Method: "PUT", Path: "/cluster-variables/tenants/{tenantId}/{name}", Summary: "Update a cluster variable of a tenant",
 		Body: []Field{
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
+			{Name: "metadata", Kind: JSON, Doc: "Replaces all metadata. If omitted, the metadata is kept."},
 		},
 	},
 	{
@@ -194,8 +339,9 @@ var operations = [...]Operation{
 	{
 		ID: "searchCorrelatedMessageSubscriptions", Method: "POST", Path: "/correlated-message-subscriptions/search", Summary: "Search correlated message subscriptions",
 		Paged: true,
-		Sort:  []string{"correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"},
+		Sort:  []string{"businessId", "correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"},
 		Filter: []Field{
+			{Name: "businessId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription.", Filter: true, Like: true},
 			{Name: "correlationTime", Kind: Time, Doc: "", Filter: true},
 			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -245,7 +391,7 @@ var operations = [...]Operation{
 	{
 		ID: "searchDecisionInstances", Method: "POST", Path: "/decision-instances/search", Summary: "Search decision instances",
 		Paged: true,
-		Sort:  []string{"decisionDefinitionId", "decisionDefinitionKey", "decisionDefinitionName", "decisionDefinitionType", "decisionDefinitionVersion", "decisionEvaluationInstanceKey", "decisionEvaluationKey", "elementInstanceKey", "evaluationDate", "evaluationFailure", "processDefinitionKey", "processInstanceKey", "rootDecisionDefinitionKey", "state", "tenantId"},
+		Sort:  []string{"businessId", "decisionDefinitionId", "decisionDefinitionKey", "decisionDefinitionName", "decisionDefinitionType", "decisionDefinitionVersion", "decisionEvaluationInstanceKey", "decisionEvaluationKey", "elementInstanceKey", "evaluationDate", "evaluationFailure", "processDefinitionKey", "processInstanceKey", "rootDecisionDefinitionKey", "state", "tenantId"},
 		Filter: []Field{
 			{Name: "decisionEvaluationInstanceKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"EVALUATED", "FAILED", "UNSPECIFIED", "UNKNOWN"}},
@@ -259,6 +405,7 @@ var operations = [...]Operation{
 			{Name: "decisionEvaluationKey", Kind: Text, Doc: ""},
 			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
 			{Name: "processInstanceKey", Kind: Text, Doc: ""},
+			{Name: "businessId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "decisionDefinitionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "rootDecisionDefinitionKey", Kind: Text, Doc: "", Filter: true},
@@ -331,6 +478,19 @@ var operations = [...]Operation{
 		},
 	},
 	{
+		ID: "searchElementInstanceWaitStates", Method: "POST", Path: "/element-instances/wait-states/search", Summary: "Search wait states",
+		Paged: true,
+		Sort:  []string{"elementInstanceKey", "processInstanceKey", "rootProcessInstanceKey", "elementId"},
+		Filter: []Field{
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "rootProcessInstanceKey", Kind: Text, Doc: "The root instance of the call hierarchy; null if unknown.", Filter: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS", "AD_HOC_SUB_PROCESS_INNER_INSTANCE", "BOUNDARY_EVENT", "BUSINESS_RULE_TASK", "CALL_ACTIVITY", "END_EVENT", "EVENT_BASED_GATEWAY", "EVENT_SUB_PROCESS", "EXCLUSIVE_GATEWAY", "INCLUSIVE_GATEWAY", "INTERMEDIATE_CATCH_EVENT", "INTERMEDIATE_THROW_EVENT", "MANUAL_TASK", "MULTI_INSTANCE_BODY", "PARALLEL_GATEWAY", "PROCESS", "RECEIVE_TASK", "SCRIPT_TASK", "SEND_TASK", "SEQUENCE_FLOW", "SERVICE_TASK", "START_EVENT", "SUB_PROCESS", "TASK", "UNKNOWN", "UNSPECIFIED", "USER_TASK"}},
+			{Name: "waitStateType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"JOB", "MESSAGE", "USER_TASK", "TIMER", "SIGNAL", "CONDITION"}},
+		},
+	},
+	{
 		ID: "searchElementInstances", Method: "POST", Path: "/element-instances/search", Summary: "Search element instances",
 		Paged: true,
 		Sort:  []string{"elementInstanceKey", "processInstanceKey", "processDefinitionKey", "processDefinitionId", "startDate", "endDate", "elementId", "elementName", "type", "state", "incidentKey", "tenantId"},
@@ -338,8 +498,8 @@ var operations = [...]Operation{
 			{Name: "processDefinitionId", Kind: Text, Doc: ""},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "TERMINATED"}},
 			{Name: "type", Kind: Text, Doc: "", Choices: []string{"UNSPECIFIED", "PROCESS", "SUB_PROCESS", "EVENT_SUB_PROCESS", "AD_HOC_SUB_PROCESS", "AD_HOC_SUB_PROCESS_INNER_INSTANCE", "START_EVENT", "INTERMEDIATE_CATCH_EVENT", "INTERMEDIATE_THROW_EVENT", "BOUNDARY_EVENT", "END_EVENT", "SERVICE_TASK", "RECEIVE_TASK", "USER_TASK", "MANUAL_TASK", "TASK", "EXCLUSIVE_GATEWAY", "INCLUSIVE_GATEWAY", "PARALLEL_GATEWAY", "EVENT_BASED_GATEWAY", "SEQUENCE_FLOW", "MULTI_INSTANCE_BODY", "CALL_ACTIVITY", "BUSINESS_RULE_TASK", "SCRIPT_TASK", "SEND_TASK", "UNKNOWN"}},
-			{Name: "elementId", Kind: Text, Doc: ""},
-			{Name: "elementName", Kind: Text, Doc: ""},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementName", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "hasIncident", Kind: Flag, Doc: "Whether it has an active incident."},
 			{Name: "tenantId", Kind: Text, Doc: ""},
 			{Name: "elementInstanceKey", Kind: Text, Doc: ""},
@@ -349,6 +509,7 @@ var operations = [...]Operation{
 			{Name: "startDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "endDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "elementInstanceScopeKey", Kind: Text, Doc: "The scope an element instance runs in."},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -360,7 +521,7 @@ var operations = [...]Operation{
 		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
 		Filter: []Field{
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
+			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "SECRET_RESOLUTION_ERROR", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
 			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "creationTime", Kind: Time, Doc: "", Filter: true},
@@ -382,12 +543,28 @@ var operations = [...]Operation{
 		},
 	},
 	{
+		ID: "getExportingStatus", Method: "GET", Path: "/exporting", Summary: "Get the exporting status",
+	},
+	{
+		ID: "pauseExporting", Method: "POST", Path: "/exporting/pause", Summary: "Pause exporting",
+		Query: []Field{
+			{Name: "soft", Kind: Flag, Doc: "Whether the status becomes SOFT_PAUSED instead of PAUSED."},
+		},
+	},
+	{
+		ID: "resumeExporting", Method: "POST", Path: "/exporting/resume", Summary: "Resume exporting",
+	},
+	{
 		ID: "evaluateExpression", Method: "POST", Path: "/expression/evaluation", Summary: "Evaluate an expression",
 		Body: []Field{
 			{Name: "expression", Kind: Text, Doc: "A FEEL expression if it starts with =. Otherwise it is a literal number or string.", Required: true},
 			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "scopeKey", Kind: Text, Doc: "An active process or element instance whose variables the expression can read. The request's variables take precedence."},
 			{Name: "variables", Kind: JSON, Doc: ""},
 		},
+	},
+	{
+		ID: "getFormByKey", Method: "GET", Path: "/forms/{formKey}", Summary: "Get a form",
 	},
 	{
 		ID: "createGlobalTaskListener", Method: "POST", Path: "/global-task-listeners", Summary: "Create a global task listener",
@@ -444,7 +621,8 @@ var operations = [...]Operation{
 		Sort:  []string{"name", "groupId"},
 		Filter: []Field{
 			{Name: "groupId", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -478,8 +656,9 @@ var operations = [...]Operation{
 		Filter: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
-			{Name: "name", Kind: Text, Doc: ""},
-			{Name: "mappingRuleId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "mappingRuleId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -493,8 +672,9 @@ var operations = [...]Operation{
 		Paged: true,
 		Sort:  []string{"name", "roleId"},
 		Filter: []Field{
-			{Name: "roleId", Kind: Text, Doc: ""},
-			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "roleId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -514,7 +694,7 @@ var operations = [...]Operation{
 		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
 		Filter: []Field{
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
+			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "SECRET_RESOLUTION_ERROR", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
 			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "creationTime", Kind: Time, Doc: "", Filter: true},
@@ -560,12 +740,13 @@ var operations = [...]Operation{
 			{Name: "requestTimeout", Kind: Number, Doc: "How long to wait for jobs when there are none, in milliseconds. Zero: the server's default; negative: not at all."},
 			{Name: "tenantIds", Kind: Text, Doc: "The tenants whose jobs to activate.", List: true},
 			{Name: "tenantFilter", Kind: Text, Doc: "", Choices: []string{"PROVIDED", "ASSIGNED"}},
+			{Name: "withLease", Kind: Flag, Doc: "Whether each activated job gets a lease token. A job that was leased once is only activated with a lease again."},
 		},
 	},
 	{
 		ID: "searchJobs", Method: "POST", Path: "/jobs/search", Summary: "Search jobs",
 		Paged: true,
-		Sort:  []string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker"},
+		Sort:  []string{"creationTime", "deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "priority", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker"},
 		Filter: []Field{
 			{Name: "deadline", Kind: Time, Doc: "When the worker's lock on the job expires.", Filter: true},
 			{Name: "deniedReason", Kind: Text, Doc: "The listener's reason for denying.", Filter: true, Like: true},
@@ -578,12 +759,13 @@ var operations = [...]Operation{
 			{Name: "isDenied", Kind: Flag, Doc: "Whether a task listener denied the transition."},
 			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "kind", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"BPMN_ELEMENT", "EXECUTION_LISTENER", "TASK_LISTENER", "AD_HOC_SUB_PROCESS"}},
-			{Name: "listenerEventType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGNING", "CANCELING", "COMPLETING", "CREATING", "END", "START", "UNSPECIFIED", "UPDATING"}},
+			{Name: "listenerEventType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGNING", "BEFORE_ALL", "CANCEL", "CANCELING", "COMPLETING", "CREATING", "END", "START", "UNSPECIFIED", "UPDATING"}},
+			{Name: "priority", Kind: Number, Doc: "The job's priority.", Filter: true},
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "retries", Kind: Number, Doc: "", Filter: true},
-			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CANCELED", "COMPLETED", "CREATED", "ERROR_THROWN", "FAILED", "MIGRATED", "RETRIES_UPDATED", "TIMED_OUT"}},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CANCELED", "COMPLETED", "CREATED", "ERROR_THROWN", "FAILED", "MIGRATED", "PRIORITY_UPDATED", "RETRIES_UPDATED", "TIMEOUT_UPDATED", "TIMED_OUT"}},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "type", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "worker", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -596,7 +778,9 @@ var operations = [...]Operation{
 		Body: []Field{
 			{Name: "retries", Kind: Number, Doc: "", Within: "changeset"},
 			{Name: "timeout", Kind: Number, Doc: "The new lock duration from now, in milliseconds.", Within: "changeset"},
+			{Name: "priority", Kind: Number, Doc: "The new priority: any 32-bit integer, higher first.", Within: "changeset"},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "jobLeaseToken", Kind: Text, Doc: "Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error."},
 		},
 	},
 	{
@@ -604,6 +788,8 @@ var operations = [...]Operation{
 		Body: []Field{
 			{Name: "variables", Kind: JSON, Doc: "The result variables of the job."},
 			{Name: "result", Kind: JSON, Doc: ""},
+			{Name: "jobLeaseToken", Kind: Text, Doc: "Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error."},
+			{Name: "businessId", Kind: Text, Doc: "Assigned to the process instance together with the completion. If the assignment is rejected, the job stays open."},
 		},
 	},
 	{
@@ -612,6 +798,7 @@ var operations = [...]Operation{
 			{Name: "errorCode", Kind: Text, Doc: "The code by which the error is caught.", Required: true},
 			{Name: "errorMessage", Kind: Text, Doc: ""},
 			{Name: "variables", Kind: JSON, Doc: "Variables to set where the error is caught."},
+			{Name: "jobLeaseToken", Kind: Text, Doc: "Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error."},
 		},
 	},
 	{
@@ -621,6 +808,17 @@ var operations = [...]Operation{
 			{Name: "errorMessage", Kind: Text, Doc: ""},
 			{Name: "retryBackOff", Kind: Number, Doc: "The delay before the job can be activated again, in milliseconds."},
 			{Name: "variables", Kind: JSON, Doc: "Variables to set at the job's element."},
+			{Name: "jobLeaseToken", Kind: Text, Doc: "Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error."},
+		},
+	},
+	{
+		ID: "updateJobsBatchOperation", Method: "POST", Path: "/jobs/batch-update", Summary: "Update jobs in a batch",
+		Body: []Field{
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
+			{Name: "retries", Kind: Number, Doc: "", Within: "changeset"},
+			{Name: "timeout", Kind: Number, Doc: "The new lock duration from now, in milliseconds.", Within: "changeset"},
+			{Name: "priority", Kind: Number, Doc: "The new priority: any 32-bit integer, higher first.", Within: "changeset"},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
@@ -689,8 +887,9 @@ var operations = [...]Operation{
 		Filter: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
-			{Name: "name", Kind: Text, Doc: ""},
-			{Name: "mappingRuleId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "mappingRuleId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -710,7 +909,7 @@ var operations = [...]Operation{
 	{
 		ID: "searchMessageSubscriptions", Method: "POST", Path: "/message-subscriptions/search", Summary: "Search message subscriptions",
 		Paged: true,
-		Sort:  []string{"messageSubscriptionKey", "processDefinitionId", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "lastUpdatedDate", "messageName", "correlationKey", "tenantId"},
+		Sort:  []string{"messageSubscriptionKey", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "messageSubscriptionType", "lastUpdatedDate", "messageName", "correlationKey", "tenantId", "toolName", "inboundConnectorType", "businessId"},
 		Filter: []Field{
 			{Name: "messageSubscriptionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
@@ -723,6 +922,12 @@ var operations = [...]Operation{
 			{Name: "messageName", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription.", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "messageSubscriptionType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"START_EVENT", "PROCESS_EVENT"}},
+			{Name: "processDefinitionName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionVersion", Kind: Number, Doc: "", Filter: true},
+			{Name: "toolName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "inboundConnectorType", Kind: Text, Doc: "The element's extension property inbound.type.", Filter: true, Like: true},
+			{Name: "businessId", Kind: Text, Doc: "", Filter: true, Like: true},
 		},
 	},
 	{
@@ -732,6 +937,7 @@ var operations = [...]Operation{
 			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription."},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "businessId", Kind: Text, Doc: "The business id of the instance that the message starts. Running instances receive the message only if they have this id."},
 		},
 	},
 	{
@@ -743,6 +949,7 @@ var operations = [...]Operation{
 			{Name: "messageId", Kind: Text, Doc: "A unique id. A duplicate is rejected while this message is buffered."},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "businessId", Kind: Text, Doc: "The business id of the instance that the message starts. Running instances receive the message only if they have this id."},
 		},
 	},
 	{
@@ -759,7 +966,7 @@ var operations = [...]Operation{
 			{Name: "tenantId", Kind: Text, Doc: ""},
 			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
 			{Name: "hasStartForm", Kind: Flag, Doc: "Whether the none start event has a form."},
-			{Name: "state", Kind: Text, Doc: "", Choices: []string{"ACTIVE", "DELETED"}},
+			{Name: "state", Kind: Text, Doc: "", Choices: []string{"ACTIVE", "DRAINING", "DELETED"}},
 		},
 	},
 	{
@@ -777,6 +984,12 @@ var operations = [...]Operation{
 			{Name: "messageName", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription.", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "messageSubscriptionType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"START_EVENT", "PROCESS_EVENT"}},
+			{Name: "processDefinitionName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionVersion", Kind: Number, Doc: "", Filter: true},
+			{Name: "toolName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "inboundConnectorType", Kind: Text, Doc: "The element's extension property inbound.type.", Filter: true, Like: true},
+			{Name: "businessId", Kind: Text, Doc: "", Filter: true, Like: true},
 		},
 	},
 	{
@@ -794,6 +1007,13 @@ var operations = [...]Operation{
 		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances", Summary: "Count element instances of a definition",
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match."},
+		},
+	},
+	{
+		ID: "searchProcessDefinitionVariableNames", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/variable-names/search", Summary: "Search variable names",
+		Paged: true,
+		Filter: []Field{
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 		},
 	},
 	{
@@ -824,6 +1044,7 @@ var operations = [...]Operation{
 			{Name: "tags", Kind: Text, Doc: "", List: true},
 			{Name: "businessId", Kind: Text, Doc: ""},
 			{Name: "processDefinitionId", Kind: Text, Doc: ""},
+			{Name: "processDefinitionVersionTag", Kind: Text, Doc: "Selects the most recently deployed version with this tag."},
 		},
 	},
 	{
@@ -864,14 +1085,22 @@ var operations = [...]Operation{
 		},
 	},
 	{
+		ID: "resumeProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/resumption", Summary: "Resume process instances in a batch",
+		Body: []Field{
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+		},
+	},
+	{
 		ID: "searchProcessInstances", Method: "POST", Path: "/process-instances/search", Summary: "Search process instances",
 		Paged: true,
-		Sort:  []string{"processInstanceKey", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "parentProcessInstanceKey", "parentElementInstanceKey", "startDate", "endDate", "state", "hasIncident", "tenantId", "businessId"},
+		Sort:  []string{"processInstanceKey", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "parentProcessInstanceKey", "parentElementInstanceKey", "startDate", "endDate", "suspendedDate", "state", "hasIncident", "tenantId", "businessId"},
 		Filter: []Field{
 			{Name: "startDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "endDate", Kind: Time, Doc: "", Filter: true},
-			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "TERMINATED"}},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "SUSPENDED", "TERMINATED"}},
 			{Name: "hasIncident", Kind: Flag, Doc: "Whether it has an active incident."},
+			{Name: "suspendedDate", Kind: Time, Doc: "When the instance was suspended; set only while it is suspended.", Filter: true},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
@@ -896,7 +1125,20 @@ var operations = [...]Operation{
 		},
 	},
 	{
+		ID: "suspendProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/suspension", Summary: "Suspend process instances in a batch",
+		Body: []Field{
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+		},
+	},
+	{
 		ID: "getProcessInstance", Method: "GET", Path: "/process-instances/{processInstanceKey}", Summary: "Get a process instance",
+	},
+	{
+		ID: "assignProcessInstanceBusinessId", Method: "POST", Path: "/process-instances/{processInstanceKey}/business-id-assignment", Summary: "Assign a business id",
+		Body: []Field{
+			{Name: "businessId", Kind: Text, Doc: "", Required: true},
+		},
 	},
 	{
 		ID: "getProcessInstanceCallHierarchy", Method: "GET", Path: "/process-instances/{processInstanceKey}/call-hierarchy", Summary: "Get the callers of a process instance",
@@ -922,7 +1164,7 @@ var operations = [...]Operation{
 		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
 		Filter: []Field{
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
+			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "SECRET_RESOLUTION_ERROR", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
 			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "creationTime", Kind: Time, Doc: "", Filter: true},
@@ -953,16 +1195,48 @@ var operations = [...]Operation{
 		},
 	},
 	{
+		ID: "resumeProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/resumption", Summary: "Resume a process instance",
+		Body: []Field{
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+		},
+	},
+	{
 		ID: "getProcessInstanceSequenceFlows", Method: "GET", Path: "/process-instances/{processInstanceKey}/sequence-flows", Summary: "Get the flows an instance took",
 	},
 	{
 		ID: "getProcessInstanceStatistics", Method: "GET", Path: "/process-instances/{processInstanceKey}/statistics/element-instances", Summary: "Count element instances of an instance",
 	},
 	{
+		ID: "getProcessInstanceWaitStateStatistics", Method: "GET", Path: "/process-instances/{processInstanceKey}/statistics/wait-states", Summary: "Count the wait states of an instance",
+	},
+	{
+		ID: "suspendProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/suspension", Summary: "Suspend a process instance",
+		Body: []Field{
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+		},
+	},
+	{
+		ID: "searchResources", Method: "POST", Path: "/resources/search", Summary: "Search resources",
+		Paged: true,
+		Sort:  []string{"resourceKey", "resourceName", "resourceId", "version", "versionTag", "deploymentKey", "tenantId"},
+		Filter: []Field{
+			{Name: "resourceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "resourceName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all.", Filter: true, Like: true},
+			{Name: "version", Kind: Number, Doc: "", Filter: true},
+			{Name: "versionTag", Kind: Text, Doc: "The version tag from the model.", Filter: true, Like: true},
+			{Name: "deploymentKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+		},
+	},
+	{
 		ID: "getResource", Method: "GET", Path: "/resources/{resourceKey}", Summary: "Get a resource",
 	},
 	{
 		ID: "getResourceContent", Method: "GET", Path: "/resources/{resourceKey}/content", Summary: "Get the content of a resource",
+	},
+	{
+		ID: "getResourceContentBinary", Method: "GET", Path: "/resources/{resourceKey}/content/binary", Summary: "Download a resource",
 	},
 	{
 		ID: "deleteResource", Method: "POST", Path: "/resources/{resourceKey}/deletion", Summary: "Delete a resource",
@@ -984,8 +1258,9 @@ var operations = [...]Operation{
 		Paged: true,
 		Sort:  []string{"name", "roleId"},
 		Filter: []Field{
-			{Name: "roleId", Kind: Text, Doc: ""},
-			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "roleId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -1030,8 +1305,9 @@ var operations = [...]Operation{
 		Filter: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
-			{Name: "name", Kind: Text, Doc: ""},
-			{Name: "mappingRuleId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "mappingRuleId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -1050,6 +1326,15 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "unassignRoleFromUser", Method: "DELETE", Path: "/roles/{roleId}/users/{username}", Summary: "Unassign a role from a user",
+	},
+	{
+		ID: "resolveSecrets", Method: "POST", Path: "/secrets/resolve", Summary: "Resolve secrets",
+		Body: []Field{
+			{Name: "references", Kind: Text, Doc: "Secret references, such as camunda.secrets.API_KEY.", List: true, Required: true},
+		},
+	},
+	{
+		ID: "listSecrets", Method: "POST", Path: "/secrets/list", Summary: "List secrets",
 	},
 	{
 		ID: "createAdminUser", Method: "POST", Path: "/setup/user", Summary: "Create the first administrator",
@@ -1142,8 +1427,9 @@ var operations = [...]Operation{
 		Filter: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
-			{Name: "name", Kind: Text, Doc: ""},
-			{Name: "mappingRuleId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "mappingRuleId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -1157,8 +1443,9 @@ var operations = [...]Operation{
 		Paged: true,
 		Sort:  []string{"name", "roleId"},
 		Filter: []Field{
-			{Name: "roleId", Kind: Text, Doc: ""},
-			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "roleId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -1182,6 +1469,141 @@ var operations = [...]Operation{
 		ID: "getTopology", Method: "GET", Path: "/topology", Summary: "Get the topology",
 	},
 	{
+		ID: "changeClusterMode", Method: "PATCH", Path: "/mode", Summary: "Change the cluster mode",
+		Query: []Field{
+			{Name: "mode", Kind: Text, Doc: "The mode to switch to.", Choices: []string{"PROCESSING", "RECOVERING"}, Required: true},
+			{Name: "dryRun", Kind: Flag, Doc: "Whether to return the plan without executing it."},
+		},
+	},
+	{
+		ID: "restore", Method: "POST", Path: "/restore", Summary: "Restore a backup",
+		Query: []Field{
+			{Name: "dryRun", Kind: Flag, Doc: "Whether to return the plan without executing it."},
+		},
+		Body: []Field{
+			{Name: "from", Kind: Time, Doc: ""},
+			{Name: "to", Kind: Time, Doc: ""},
+			{Name: "backupIds", Kind: Number, Doc: "", List: true},
+		},
+	},
+	{
+		ID: "getRestoreStatus", Method: "GET", Path: "/restore", Summary: "Get the restore status",
+	},
+	{
+		ID: "getClusterExportingStatus", Method: "GET", Path: "/cluster/v2/exporting", Summary: "Get the exporting status (all physical tenants)",
+	},
+	{
+		ID: "pauseClusterExporting", Method: "POST", Path: "/cluster/v2/exporting/pause", Summary: "Pause exporting (all physical tenants)",
+		Query: []Field{
+			{Name: "soft", Kind: Flag, Doc: "Whether the status becomes SOFT_PAUSED instead of PAUSED."},
+		},
+	},
+	{
+		ID: "resumeClusterExporting", Method: "POST", Path: "/cluster/v2/exporting/resume", Summary: "Resume exporting (all physical tenants)",
+	},
+	{
+		ID: "takeRuntimeBackupAsClusterAdmin", Method: "POST", Path: "/cluster/v2/backups/runtime", Summary: "Take a runtime backup (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+		Body: []Field{
+			{Name: "backupId", Kind: Number, Doc: ""},
+		},
+	},
+	{
+		ID: "listRuntimeBackupsAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/runtime", Summary: "List runtime backups (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+			{Name: "prefix", Kind: Text, Doc: "Only backups whose id starts with these digits, followed by *: 17*."},
+		},
+	},
+	{
+		ID: "getRuntimeBackupStateAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/runtime/state", Summary: "Get the backup state (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+	},
+	{
+		ID: "deleteRuntimeBackupStateAsClusterAdmin", Method: "DELETE", Path: "/cluster/v2/backups/runtime/state", Summary: "Reset the backup state (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+	},
+	{
+		ID: "syncRuntimeBackupStateAsClusterAdmin", Method: "POST", Path: "/cluster/v2/backups/runtime/state/sync", Summary: "Reload the backup state (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+	},
+	{
+		ID: "getRuntimeBackupAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/runtime/{backupId}", Summary: "Get a runtime backup (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+	},
+	{
+		ID: "deleteRuntimeBackupAsClusterAdmin", Method: "DELETE", Path: "/cluster/v2/backups/runtime/{backupId}", Summary: "Delete a runtime backup (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+	},
+	{
+		ID: "takeHistoryBackupAsClusterAdmin", Method: "POST", Path: "/cluster/v2/backups/history", Summary: "Take a history backup (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+		Body: []Field{
+			{Name: "backupId", Kind: Number, Doc: "", Required: true},
+		},
+	},
+	{
+		ID: "listHistoryBackupsAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/history", Summary: "List history backups (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+			{Name: "prefix", Kind: Text, Doc: "Only backups whose id starts with these digits, followed by *: 17*."},
+			{Name: "verbose", Kind: Flag, Doc: "Whether to include details. The default is true."},
+		},
+	},
+	{
+		ID: "getHistoryBackupAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/history/{backupId}", Summary: "Get a history backup (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+	},
+	{
+		ID: "deleteHistoryBackupAsClusterAdmin", Method: "DELETE", Path: "/cluster/v2/backups/history/{backupId}", Summary: "Delete a history backup (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+		},
+	},
+	{
+		ID: "changeClusterModeAsClusterAdmin", Method: "PATCH", Path: "/cluster/v2/mode", Summary: "Change the cluster mode (all physical tenants)",
+		Query: []Field{
+			{Name: "mode", Kind: Text, Doc: "The mode to switch to.", Choices: []string{"PROCESSING", "RECOVERING"}, Required: true},
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+			{Name: "dryRun", Kind: Flag, Doc: "Whether to return the plan without executing it."},
+		},
+	},
+	{
+		ID: "restoreAsClusterAdmin", Method: "POST", Path: "/cluster/v2/restore", Summary: "Restore a backup (all physical tenants)",
+		Query: []Field{
+			{Name: "physicalTenantId", Kind: Text, Doc: "Only this physical tenant. Tutti has one, \"default\"."},
+			{Name: "dryRun", Kind: Flag, Doc: "Whether to return the plan without executing it."},
+		},
+		Body: []Field{
+			{Name: "from", Kind: Time, Doc: ""},
+			{Name: "to", Kind: Time, Doc: ""},
+			{Name: "backupIds", Kind: Number, Doc: "", List: true},
+			{Name: "overrides", Kind: JSON, Doc: ""},
+		},
+	},
+	{
+		ID: "getClusterStatus", Method: "GET", Path: "/cluster/v2/status", Summary: "Get the cluster status",
+	},
+	{
+		ID: "getClusterTopology", Method: "GET", Path: "/cluster/v2/topology", Summary: "Get the cluster topology",
+	},
+	{
 		ID: "createUser", Method: "POST", Path: "/users", Summary: "Create a user",
 		Body: []Field{
 			{Name: "password", Kind: Text, Doc: "", Required: true},
@@ -1198,6 +1620,7 @@ var operations = [...]Operation{
 			{Name: "username", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "email", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -1217,17 +1640,18 @@ var operations = [...]Operation{
 	{
 		ID: "searchUserTasks", Method: "POST", Path: "/user-tasks/search", Summary: "Search user tasks",
 		Paged: true,
-		Sort:  []string{"creationDate", "completionDate", "followUpDate", "dueDate", "priority", "name"},
+		Sort:  []string{"creationDate", "completionDate", "followUpDate", "dueDate", "priority", "name", "businessId"},
 		Filter: []Field{
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CREATING", "CREATED", "ASSIGNING", "UPDATING", "COMPLETING", "COMPLETED", "CANCELING", "CANCELED", "FAILED"}},
 			{Name: "assignee", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "businessId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "priority", Kind: Number, Doc: "", Filter: true},
 			{Name: "elementId", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "candidateGroup", Kind: Text, Doc: "A group whose members may claim the task.", Filter: true, Like: true},
 			{Name: "candidateUser", Kind: Text, Doc: "A user who may claim the task.", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "processDefinitionId", Kind: Text, Doc: ""},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "creationDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "completionDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "followUpDate", Kind: Time, Doc: "When to look at the task again.", Filter: true},
@@ -1235,10 +1659,11 @@ var operations = [...]Operation{
 			{Name: "processInstanceVariables", Kind: JSON, Doc: "Conditions on variables of the process instance."},
 			{Name: "localVariables", Kind: JSON, Doc: "Conditions on local variables of the task."},
 			{Name: "userTaskKey", Kind: Text, Doc: ""},
-			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
-			{Name: "processInstanceKey", Kind: Text, Doc: ""},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "elementInstanceKey", Kind: Text, Doc: ""},
 			{Name: "tags", Kind: Text, Doc: "", List: true},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -1269,7 +1694,7 @@ var operations = [...]Operation{
 	{
 		ID: "searchUserTaskAuditLogs", Method: "POST", Path: "/user-tasks/{userTaskKey}/audit-logs/search", Summary: "Search the audit log of a user task",
 		Paged: true,
-		Sort:  []string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "result", "tenantId", "timestamp", "userTaskKey"},
+		Sort:  []string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "inboundChannelType", "inboundChannelToolName", "result", "tenantId", "timestamp", "userTaskKey"},
 		Filter: []Field{
 			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGN", "CANCEL", "COMPLETE", "CREATE", "DELETE", "EVALUATE", "MIGRATE", "MODIFY", "RESOLVE", "RESUME", "SUSPEND", "UNASSIGN", "UNKNOWN", "UPDATE"}},
 			{Name: "result", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"FAIL", "SUCCESS"}},
@@ -1329,5 +1754,26 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getVariable", Method: "GET", Path: "/variables/{variableKey}", Summary: "Get a variable",
+	},
+	{
+		ID: "triggerClusterRebalance", Method: "POST", Path: "/cluster/v2/rebalance", Summary: "Rebalance the cluster",
+		Query: []Field{
+			{Name: "dryRun", Kind: Flag, Doc: "Whether to return the plan without executing it."},
+		},
+		Body: []Field{
+			{Name: "replicationLagThreshold", Kind: Number, Doc: ""},
+			{Name: "replicationTimeout", Kind: Text, Doc: ""},
+			{Name: "maxTransferAttempts", Kind: Number, Doc: ""},
+			{Name: "leaderWaitTimeout", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "getClusterRebalance", Method: "GET", Path: "/cluster/v2/rebalance", Summary: "Get the cluster's balance",
+	},
+	{
+		ID: "cancelClusterRebalance", Method: "DELETE", Path: "/cluster/v2/rebalance", Summary: "Cancel a rebalance",
+	},
+	{
+		ID: "getClusterUpgradeStatus", Method: "GET", Path: "/cluster/v2/status/upgrade", Summary: "Get the upgrade status",
 	},
 }

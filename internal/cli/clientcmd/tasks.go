@@ -26,7 +26,10 @@ func taskCommands() []commandSpec {
 			f.StringVar(&process, "process", "", "filter by process ID")
 		},
 		run: func(ctx context.Context, s *session, _ []string) error {
-			filter := client.UserTaskFilter{ProcessDefinitionID: process}
+			var filter client.UserTaskFilter
+			if process != "" {
+				filter.ProcessDefinitionID = client.Eq(process)
+			}
 			if !listFlags.all {
 				filter.State = client.Eq(client.UserTaskCreated)
 			}

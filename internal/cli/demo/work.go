@@ -66,7 +66,7 @@ func (d *demo) fail(err error) {
 
 // completeUserTasks assigns and completes the instance's open user tasks.
 func (d *demo) completeUserTasks(ctx context.Context) error {
-	for task, err := range d.cluster.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: d.instance}) {
+	for task, err := range d.cluster.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: client.Eq(d.instance)}) {
 		if err != nil {
 			return err
 		}

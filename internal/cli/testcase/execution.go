@@ -60,7 +60,7 @@ func (p *execution) hasOpenTask(i *tuttitest.Instance, elementID string) bool {
 	found, err := p.Client().SearchUserTasks(p.t.Context(), client.UserTaskSearchQuery{
 		Page: client.Limit(1),
 		Filter: client.UserTaskFilter{
-			ProcessInstanceKey: i.Key(), ElementID: elementID, State: client.Eq(client.UserTaskCreated)},
+			ProcessInstanceKey: client.Eq(i.Key()), ElementID: elementID, State: client.Eq(client.UserTaskCreated)},
 	})
 	if err != nil {
 		p.t.Fatalf("looking for a user task at %s: %v", elementID, err)

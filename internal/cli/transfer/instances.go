@@ -251,7 +251,7 @@ func (t *Transfer) checkNoPendingJoin(ctx context.Context, i client.ProcessInsta
 // copyAssignees assigns the target instance's user tasks like those of the source instance.
 func (t *Transfer) copyAssignees(ctx context.Context, source, target client.ProcessInstanceKey) error {
 	assignees := map[string]string{}
-	for task, err := range t.From.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: source}) {
+	for task, err := range t.From.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: client.Eq(source)}) {
 		if err != nil {
 			return err
 		}
@@ -260,7 +260,7 @@ func (t *Transfer) copyAssignees(ctx context.Context, source, target client.Proc
 	if len(assignees) == 0 {
 		return nil
 	}
-	for task, err := range t.To.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: target}) {
+	for task, err := range t.To.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: client.Eq(target)}) {
 		if err != nil {
 			return err
 		}

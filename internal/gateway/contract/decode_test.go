@@ -67,7 +67,7 @@ var invalidBodies = []struct {
 	{"limit", `{"page":{"limit":-1}}`, jobs, "page.limit must be a whole number from 0 to 10000, found -1"},
 	{"sort field", `{"sort":[{"field":"nope"}]}`, jobs, "sort[0].field must be one of"},
 	{"sort order", `{"sort":[{"field":"type","order":"UP"},{"order":"ASC"}]}`, jobs,
-		`sort[0].order must be one of ASC, DESC, asc, desc, found "UP"; sort[1].field is required`},
+		`sort[0].order must be one of ASC, DESC, found "UP"; sort[1].field is required`},
 	{"priority", `{"changeset":{"priority":101,"dueDate":"tomorrow"}}`, update,
 		`changeset.priority must be a whole number from 0 to 100, found 101; changeset.dueDate must be a date and time`},
 	{"variant", `{"moveInstructions":[{"sourceElementInstruction":{"sourceType":"byId"},"targetElementId":"x"}]}`, modify,

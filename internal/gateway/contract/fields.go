@@ -126,6 +126,25 @@ func readList[T any](r *reader, rule *listRule, read func(*reader) T) []T {
 	return list
 }
 
+// readMap reads an object with arbitrary field names. rule limits their number and may be nil.
+func readMap[T any](r *reader, rule *listRule, read func(*reader) T) map[string]T {
+	if !r.openObject() {
+		return nil
+	}
+	entries := map[string]T{}
+	for r.nextField() {
+		name := string(r.name)
+		if _, duplicate := entries[name]; duplicate {
+			r.violate("is given twice")
+		}
+		entries[name] = read(r)
+	}
+	if rule != nil && r.err == nil && !rule.check(r, len(entries)) {
+		return nil
+	}
+	return entries
+}
+
 // readObject reads an object type of the contract.
 func readObject[T any, P interface {
 	*T

@@ -1,6 +1,8 @@
 package contract
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"time"
 )
@@ -150,6 +152,18 @@ func addVariables(conditions []Condition, field string, list []VariableValueFilt
 	for _, v := range list {
 		conditions = append(conditions, Condition{
 			Field: field, Op: OpVariable, Name: v.Name, All: addFilter(nil, "value", v.Value, stringValue[string]),
+		})
+	}
+	return conditions
+}
+
+// addEntries appends a condition for each entry of a map that is filtered by key. Operands are JSON text, except for
+// the pattern of OpLike.
+func addEntries(conditions []Condition, field string, filters map[string]Filter[JSON]) []Condition {
+	text := func(v JSON) Value { return stringValue(string(v)) }
+	for _, name := range slices.Sorted(maps.Keys(filters)) {
+		conditions = append(conditions, Condition{
+			Field: field, Op: OpVariable, Name: name, All: addFilter(nil, "value", filters[name], text),
 		})
 	}
 	return conditions

@@ -198,3 +198,14 @@ func (r *reader) skipDigits() bool {
 	}
 	return r.pos > start
 }
+
+// stringOrNumber reads a string or a number as JSON text.
+func (r *reader) stringOrNumber() JSON {
+	if c := r.peek(); c != '"' && c != '-' && (c < '0' || c > '9') {
+		if r.err == nil {
+			r.wrongType("a string or a number")
+		}
+		return nil
+	}
+	return r.raw()
+}

@@ -55,6 +55,574 @@ func (v *AdHocSubProcessActivateActivityReference) decode(r *reader) {
 	r.checkRequired(&fieldsOfAdHocSubProcessActivateActivityReference, seen)
 }
 
+var fieldsOfAgentDefinitionFilter = fieldTable{names: []string{"agentDefinitionKey", "agentType", "name", "elementId", "processDefinitionId", "processDefinitionKey", "processDefinitionVersion", "processDefinitionVersionTag", "tenantId"}, required: 0x0, closed: true}
+
+func (v *AgentDefinitionFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "agentDefinitionKey":
+			if r.optional(&seen, 0) {
+				v.AgentDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) AgentDefinitionKey { return AgentDefinitionKey(r.key()) })
+			}
+		case "agentType":
+			if r.optional(&seen, 1) {
+				v.AgentType = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) AgentDefinitionType { return AgentDefinitionType(r.enum(valuesOfAgentDefinitionType)) })
+			}
+		case "name":
+			if r.optional(&seen, 2) {
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "elementId":
+			if r.optional(&seen, 3) {
+				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "processDefinitionId":
+			if r.optional(&seen, 4) {
+				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule1) })
+			}
+		case "processDefinitionKey":
+			if r.optional(&seen, 5) {
+				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
+			}
+		case "processDefinitionVersion":
+			if r.optional(&seen, 6) {
+				v.ProcessDefinitionVersion = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
+			}
+		case "processDefinitionVersionTag":
+			if r.optional(&seen, 7) {
+				v.ProcessDefinitionVersionTag = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "tenantId":
+			if r.optional(&seen, 8) {
+				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentDefinitionFilter)
+		}
+	}
+}
+
+var fieldsOfAgentDefinitionSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+
+func (v *AgentDefinitionSearchQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "sort":
+			if r.optional(&seen, 1) {
+				v.Sort = r.sort([]string{"agentDefinitionKey", "agentType", "name", "elementId", "processDefinitionId", "processDefinitionKey", "processDefinitionVersion", "processDefinitionVersionTag", "tenantId"})
+			}
+		case "filter":
+			if r.optional(&seen, 2) {
+				v.Filter = new(AgentDefinitionFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentDefinitionSearchQuery)
+		}
+	}
+}
+
+var fieldsOfAgentInstanceCreationRequest = fieldTable{names: []string{"elementInstanceKey", "jobKey", "jobLeaseToken", "history"}, required: 0xf, closed: false}
+
+func (v *AgentInstanceCreationRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "elementInstanceKey":
+			if r.required(&seen, 0) {
+				v.ElementInstanceKey = ElementInstanceKey(r.key())
+			}
+		case "jobKey":
+			if r.required(&seen, 1) {
+				v.JobKey = JobKey(r.key())
+			}
+		case "jobLeaseToken":
+			if r.required(&seen, 2) {
+				v.JobLeaseToken = r.string(&stringRule2)
+			}
+		case "history":
+			if r.required(&seen, 3) {
+				v.History = readList(r, &listRule3, readObject[AgentInstanceHistoryItem])
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceCreationRequest)
+		}
+	}
+	r.checkRequired(&fieldsOfAgentInstanceCreationRequest, seen)
+}
+
+var fieldsOfAgentInstanceFilter = fieldTable{names: []string{"agentInstanceKey", "agentDefinitionKey", "status", "elementId", "processInstanceKey", "rootProcessInstanceKey", "processDefinitionKey", "tenantId", "creationDate", "lastUpdatedDate", "completionDate", "elementInstanceKeys", "processDefinitionId", "processDefinitionVersion", "processDefinitionVersionTag"}, required: 0x0, closed: true}
+
+func (v *AgentInstanceFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "agentInstanceKey":
+			if r.optional(&seen, 0) {
+				v.AgentInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) AgentInstanceKey { return AgentInstanceKey(r.key()) })
+			}
+		case "agentDefinitionKey":
+			if r.optional(&seen, 1) {
+				v.AgentDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) AgentDefinitionKey { return AgentDefinitionKey(r.key()) })
+			}
+		case "status":
+			if r.optional(&seen, 2) {
+				v.Status = readFilter(r, basicOps|likeOp, func(r *reader) AgentInstanceStatus { return AgentInstanceStatus(r.enum(valuesOfAgentInstanceStatus)) })
+			}
+		case "elementId":
+			if r.optional(&seen, 3) {
+				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "processInstanceKey":
+			if r.optional(&seen, 4) {
+				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
+			}
+		case "rootProcessInstanceKey":
+			if r.optional(&seen, 5) {
+				v.RootProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
+			}
+		case "processDefinitionKey":
+			if r.optional(&seen, 6) {
+				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
+			}
+		case "tenantId":
+			if r.optional(&seen, 7) {
+				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "creationDate":
+			if r.optional(&seen, 8) {
+				v.CreationDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "lastUpdatedDate":
+			if r.optional(&seen, 9) {
+				v.LastUpdatedDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "completionDate":
+			if r.optional(&seen, 10) {
+				v.CompletionDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "elementInstanceKeys":
+			if r.optional(&seen, 11) {
+				v.ElementInstanceKeys = readList(r, nil, func(r *reader) Filter[ElementInstanceKey] {
+					return readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
+				})
+			}
+		case "processDefinitionId":
+			if r.optional(&seen, 12) {
+				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "processDefinitionVersion":
+			if r.optional(&seen, 13) {
+				v.ProcessDefinitionVersion = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
+			}
+		case "processDefinitionVersionTag":
+			if r.optional(&seen, 14) {
+				v.ProcessDefinitionVersionTag = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceFilter)
+		}
+	}
+}
+
+var fieldsOfAgentInstanceHistoryFilter = fieldTable{names: []string{"historyItemKey", "role", "elementInstanceKey", "jobKey", "loopIteration", "commitStatus", "producedAt"}, required: 0x0, closed: true}
+
+func (v *AgentInstanceHistoryFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "historyItemKey":
+			if r.optional(&seen, 0) {
+				v.HistoryItemKey = readFilter(r, basicOps|notInOp, func(r *reader) AgentHistoryItemKey { return AgentHistoryItemKey(r.key()) })
+			}
+		case "role":
+			if r.optional(&seen, 1) {
+				v.Role = readFilter(r, basicOps, func(r *reader) AgentInstanceHistoryRole {
+					return AgentInstanceHistoryRole(r.enum(valuesOfAgentInstanceHistoryRole))
+				})
+			}
+		case "elementInstanceKey":
+			if r.optional(&seen, 2) {
+				v.ElementInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
+			}
+		case "jobKey":
+			if r.optional(&seen, 3) {
+				v.JobKey = readFilter(r, basicOps|notInOp, func(r *reader) JobKey { return JobKey(r.key()) })
+			}
+		case "loopIteration":
+			if r.optional(&seen, 4) {
+				v.LoopIteration = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
+			}
+		case "commitStatus":
+			if r.optional(&seen, 5) {
+				v.CommitStatus = readFilter(r, basicOps, func(r *reader) AgentInstanceHistoryCommitStatus {
+					return AgentInstanceHistoryCommitStatus(r.enum(valuesOfAgentInstanceHistoryCommitStatus))
+				})
+			}
+		case "producedAt":
+			if r.optional(&seen, 6) {
+				v.ProducedAt = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceHistoryFilter)
+		}
+	}
+}
+
+var fieldsOfAgentInstanceHistoryItem = fieldTable{names: []string{"historyItemId", "loopIteration", "role", "content", "toolCalls", "metrics", "producedAt", "tools", "model", "provider", "limits", "systemPrompt"}, required: 0x4f, closed: false}
+
+func (v *AgentInstanceHistoryItem) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "historyItemId":
+			if r.required(&seen, 0) {
+				v.HistoryItemID = r.string(&stringRule4)
+			}
+		case "loopIteration":
+			if r.required(&seen, 1) {
+				v.LoopIteration = r.int32(1, math.MaxInt32)
+			}
+		case "role":
+			if r.required(&seen, 2) {
+				v.Role = AgentInstanceHistoryRole(r.enum(valuesOfAgentInstanceHistoryRole))
+			}
+		case "content":
+			if r.required(&seen, 3) {
+				v.Content = readList(r, nil, readObject[AgentInstanceMessageContent])
+			}
+		case "toolCalls":
+			if r.optional(&seen, 4) {
+				v.ToolCalls = readList(r, nil, readObject[AgentInstanceToolCall])
+			}
+		case "metrics":
+			if r.optional(&seen, 5) {
+				v.Metrics = new(AgentInstanceHistoryItemMetricsRequest)
+				v.Metrics.decode(r)
+			}
+		case "producedAt":
+			if r.required(&seen, 6) {
+				v.ProducedAt = r.time()
+			}
+		case "tools":
+			if r.optional(&seen, 7) {
+				v.Tools = readList(r, nil, readObject[AgentTool])
+			}
+		case "model":
+			if r.optional(&seen, 8) {
+				v.Model = Some(r.string(nil))
+			}
+		case "provider":
+			if r.optional(&seen, 9) {
+				v.Provider = Some(r.string(nil))
+			}
+		case "limits":
+			if r.optional(&seen, 10) {
+				v.Limits = new(AgentInstanceLimits)
+				v.Limits.decode(r)
+			}
+		case "systemPrompt":
+			if r.optional(&seen, 11) {
+				v.SystemPrompt = readList(r, nil, readObject[AgentInstanceMessageContent])
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceHistoryItem)
+		}
+	}
+	r.checkRequired(&fieldsOfAgentInstanceHistoryItem, seen)
+}
+
+var fieldsOfAgentInstanceHistoryItemMetricsRequest = fieldTable{names: []string{"inputTokens", "outputTokens", "durationMs", "reasoningTokenCount", "cacheCreationTokenCount", "cacheReadTokenCount"}, required: 0x0, closed: false}
+
+func (v *AgentInstanceHistoryItemMetricsRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "inputTokens":
+			if r.nullable(&seen, 0, &v.InputTokens.state) {
+				v.InputTokens = Some(r.integer(math.MinInt64, math.MaxInt64))
+			}
+		case "outputTokens":
+			if r.nullable(&seen, 1, &v.OutputTokens.state) {
+				v.OutputTokens = Some(r.integer(math.MinInt64, math.MaxInt64))
+			}
+		case "durationMs":
+			if r.nullable(&seen, 2, &v.DurationMs.state) {
+				v.DurationMs = Some(r.integer(math.MinInt64, math.MaxInt64))
+			}
+		case "reasoningTokenCount":
+			if r.nullable(&seen, 3, &v.ReasoningTokenCount.state) {
+				v.ReasoningTokenCount = Some(r.integer(math.MinInt64, math.MaxInt64))
+			}
+		case "cacheCreationTokenCount":
+			if r.nullable(&seen, 4, &v.CacheCreationTokenCount.state) {
+				v.CacheCreationTokenCount = Some(r.integer(math.MinInt64, math.MaxInt64))
+			}
+		case "cacheReadTokenCount":
+			if r.nullable(&seen, 5, &v.CacheReadTokenCount.state) {
+				v.CacheReadTokenCount = Some(r.integer(math.MinInt64, math.MaxInt64))
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceHistoryItemMetricsRequest)
+		}
+	}
+}
+
+var fieldsOfAgentInstanceHistorySearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+
+func (v *AgentInstanceHistorySearchQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "sort":
+			if r.optional(&seen, 1) {
+				v.Sort = r.sort([]string{"producedAt", "historyItemKey", "loopIteration"})
+			}
+		case "filter":
+			if r.optional(&seen, 2) {
+				v.Filter = new(AgentInstanceHistoryFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceHistorySearchQuery)
+		}
+	}
+}
+
+var fieldsOfAgentInstanceLimits = fieldTable{names: []string{"maxModelCalls", "maxToolCalls", "maxTokens"}, required: 0x7, closed: false}
+
+func (v *AgentInstanceLimits) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "maxModelCalls":
+			if r.required(&seen, 0) {
+				v.MaxModelCalls = r.int32(math.MinInt32, math.MaxInt32)
+			}
+		case "maxToolCalls":
+			if r.required(&seen, 1) {
+				v.MaxToolCalls = r.int32(math.MinInt32, math.MaxInt32)
+			}
+		case "maxTokens":
+			if r.required(&seen, 2) {
+				v.MaxTokens = r.integer(math.MinInt64, math.MaxInt64)
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceLimits)
+		}
+	}
+	r.checkRequired(&fieldsOfAgentInstanceLimits, seen)
+}
+
+var fieldsOfAgentInstanceMessageContent = fieldTable{names: []string{"contentType", "text", "documentReference", "object"}, required: 0x0, closed: true}
+
+func (v *AgentInstanceMessageContent) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "contentType":
+			if r.optional(&seen, 0) {
+				v.ContentType = Some(r.string(nil))
+			}
+		case "text":
+			if r.optional(&seen, 1) {
+				v.Text = Some(r.string(nil))
+			}
+		case "documentReference":
+			if r.optional(&seen, 2) {
+				v.DocumentReference = new(DocumentReference)
+				v.DocumentReference.decode(r)
+			}
+		case "object":
+			if r.optional(&seen, 3) {
+				v.Object = r.raw()
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceMessageContent)
+		}
+	}
+	if !v.ContentType.IsSet() {
+		r.violateAt("contentType", "is required")
+		return
+	}
+	switch v.ContentType.Value() {
+	case "TEXT":
+		r.checkRequired(&fieldTable{names: fieldsOfAgentInstanceMessageContent.names, required: 0x2}, seen)
+	case "DOCUMENT":
+		r.checkRequired(&fieldTable{names: fieldsOfAgentInstanceMessageContent.names, required: 0x4}, seen)
+	case "OBJECT":
+		r.checkRequired(&fieldTable{names: fieldsOfAgentInstanceMessageContent.names, required: 0x8}, seen)
+	}
+	r.checkVariant("contentType", v.ContentType.Value(), "TEXT", "DOCUMENT", "OBJECT")
+}
+
+var fieldsOfAgentInstanceSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+
+func (v *AgentInstanceSearchQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "sort":
+			if r.optional(&seen, 1) {
+				v.Sort = r.sort([]string{"agentInstanceKey", "agentDefinitionKey", "status", "elementId", "processInstanceKey", "rootProcessInstanceKey", "processDefinitionKey", "tenantId", "creationDate", "lastUpdatedDate", "completionDate"})
+			}
+		case "filter":
+			if r.optional(&seen, 2) {
+				v.Filter = new(AgentInstanceFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceSearchQuery)
+		}
+	}
+}
+
+var fieldsOfAgentInstanceToolCall = fieldTable{names: []string{"toolCallId", "toolName", "elementId", "arguments"}, required: 0xf, closed: false}
+
+func (v *AgentInstanceToolCall) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "toolCallId":
+			if r.required(&seen, 0) {
+				v.ToolCallID = r.string(nil)
+			}
+		case "toolName":
+			if r.required(&seen, 1) {
+				v.ToolName = r.string(nil)
+			}
+		case "elementId":
+			if r.nullable(&seen, 2, &v.ElementID.state) {
+				v.ElementID = Some(r.string(nil))
+			}
+		case "arguments":
+			if r.optional(&seen, 3) {
+				v.Arguments = r.rawObject()
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceToolCall)
+		}
+	}
+	r.checkRequired(&fieldsOfAgentInstanceToolCall, seen)
+}
+
+var fieldsOfAgentInstanceUpdateRequest = fieldTable{names: []string{"elementInstanceKey", "status", "jobKey", "jobLeaseToken", "history"}, required: 0xd, closed: false}
+
+func (v *AgentInstanceUpdateRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "elementInstanceKey":
+			if r.required(&seen, 0) {
+				v.ElementInstanceKey = ElementInstanceKey(r.key())
+			}
+		case "status":
+			if r.optional(&seen, 1) {
+				v.Status = Some(AgentInstanceUpdateStatus(r.enum(valuesOfAgentInstanceUpdateStatus)))
+			}
+		case "jobKey":
+			if r.required(&seen, 2) {
+				v.JobKey = JobKey(r.key())
+			}
+		case "jobLeaseToken":
+			if r.required(&seen, 3) {
+				v.JobLeaseToken = r.string(&stringRule2)
+			}
+		case "history":
+			if r.optional(&seen, 4) {
+				v.History = readList(r, nil, readObject[AgentInstanceHistoryItem])
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentInstanceUpdateRequest)
+		}
+	}
+	r.checkRequired(&fieldsOfAgentInstanceUpdateRequest, seen)
+}
+
+var fieldsOfAgentTool = fieldTable{names: []string{"name", "description", "elementId"}, required: 0x7, closed: false}
+
+func (v *AgentTool) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "name":
+			if r.required(&seen, 0) {
+				v.Name = r.string(nil)
+			}
+		case "description":
+			if r.nullable(&seen, 1, &v.Description.state) {
+				v.Description = Some(r.string(nil))
+			}
+		case "elementId":
+			if r.nullable(&seen, 2, &v.ElementID.state) {
+				v.ElementID = Some(r.string(nil))
+			}
+		default:
+			r.skipUnknown(&fieldsOfAgentTool)
+		}
+	}
+	r.checkRequired(&fieldsOfAgentTool, seen)
+}
+
 var fieldsOfAncestorScopeInstruction = fieldTable{names: []string{"ancestorScopeType", "ancestorElementInstanceKey"}, required: 0x0, closed: false}
 
 func (v *AncestorScopeInstruction) decode(r *reader) {
@@ -87,7 +655,7 @@ func (v *AncestorScopeInstruction) decode(r *reader) {
 	r.checkVariant("ancestorScopeType", v.AncestorScopeType.Value(), "direct", "inferred", "sourceParent")
 }
 
-var fieldsOfAuditLogFilter = fieldTable{names: []string{"auditLogKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "operationType", "result", "timestamp", "actorId", "actorType", "agentElementId", "entityKey", "entityType", "tenantId", "category", "deploymentKey", "formKey", "resourceKey", "batchOperationType", "processDefinitionId", "jobKey", "userTaskKey", "decisionRequirementsId", "decisionRequirementsKey", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "relatedEntityKey", "relatedEntityType", "entityDescription"}, required: 0x0, closed: true}
+var fieldsOfAuditLogFilter = fieldTable{names: []string{"auditLogKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "operationType", "result", "timestamp", "actorId", "actorType", "agentElementId", "entityKey", "entityType", "tenantId", "category", "deploymentKey", "formKey", "resourceKey", "batchOperationType", "processDefinitionId", "jobKey", "userTaskKey", "decisionRequirementsId", "decisionRequirementsKey", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "relatedEntityKey", "relatedEntityType", "entityDescription", "inboundChannelType", "inboundChannelToolName"}, required: 0x0, closed: true}
 
 func (v *AuditLogFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -214,6 +782,14 @@ func (v *AuditLogFilter) decode(r *reader) {
 			if r.optional(&seen, 28) {
 				v.EntityDescription = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
+		case "inboundChannelType":
+			if r.optional(&seen, 29) {
+				v.InboundChannelType = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "inboundChannelToolName":
+			if r.optional(&seen, 30) {
+				v.InboundChannelToolName = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
 		default:
 			r.skipUnknown(&fieldsOfAuditLogFilter)
 		}
@@ -236,7 +812,7 @@ func (v *AuditLogSearchQueryRequest) decode(r *reader) {
 			}
 		case "sort":
 			if r.optional(&seen, 1) {
-				v.Sort = r.sort([]string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "result", "tenantId", "timestamp", "userTaskKey"})
+				v.Sort = r.sort([]string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "inboundChannelType", "inboundChannelToolName", "result", "tenantId", "timestamp", "userTaskKey"})
 			}
 		case "filter":
 			if r.optional(&seen, 2) {
@@ -354,7 +930,7 @@ func (v *AuthorizationSearchQuery) decode(r *reader) {
 	}
 }
 
-var fieldsOfBaseProcessInstanceFilterFields = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId"}, required: 0x0, closed: true}
+var fieldsOfBaseProcessInstanceFilterFields = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "suspendedDate", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId"}, required: 0x0, closed: true}
 
 func (v *BaseProcessInstanceFilterFields) decode(r *reader) {
 	if !r.openObject() {
@@ -381,66 +957,70 @@ func (v *BaseProcessInstanceFilterFields) decode(r *reader) {
 			if r.optional(&seen, 3) {
 				v.HasIncident = Some(r.bool())
 			}
-		case "tenantId":
+		case "suspendedDate":
 			if r.optional(&seen, 4) {
+				v.SuspendedDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "tenantId":
+			if r.optional(&seen, 5) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "variables":
-			if r.optional(&seen, 5) {
+			if r.optional(&seen, 6) {
 				v.Variables = readList(r, nil, readObject[VariableValueFilterProperty])
 			}
 		case "processInstanceKey":
-			if r.optional(&seen, 6) {
+			if r.optional(&seen, 7) {
 				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "parentProcessInstanceKey":
-			if r.optional(&seen, 7) {
+			if r.optional(&seen, 8) {
 				v.ParentProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "parentElementInstanceKey":
-			if r.optional(&seen, 8) {
+			if r.optional(&seen, 9) {
 				v.ParentElementInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
 			}
 		case "batchOperationId":
-			if r.optional(&seen, 9) {
+			if r.optional(&seen, 10) {
 				v.BatchOperationID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "batchOperationKey":
-			if r.optional(&seen, 10) {
+			if r.optional(&seen, 11) {
 				v.BatchOperationKey = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "errorMessage":
-			if r.optional(&seen, 11) {
+			if r.optional(&seen, 12) {
 				v.ErrorMessage = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasRetriesLeft":
-			if r.optional(&seen, 12) {
+			if r.optional(&seen, 13) {
 				v.HasRetriesLeft = Some(r.bool())
 			}
 		case "elementInstanceState":
-			if r.optional(&seen, 13) {
+			if r.optional(&seen, 14) {
 				v.ElementInstanceState = readFilter(r, basicOps|likeOp, func(r *reader) ElementInstanceState {
 					return ElementInstanceState(r.enum(valuesOfElementInstanceState))
 				})
 			}
 		case "elementId":
-			if r.optional(&seen, 14) {
+			if r.optional(&seen, 15) {
 				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasElementInstanceIncident":
-			if r.optional(&seen, 15) {
+			if r.optional(&seen, 16) {
 				v.HasElementInstanceIncident = Some(r.bool())
 			}
 		case "incidentErrorHashCode":
-			if r.optional(&seen, 16) {
+			if r.optional(&seen, 17) {
 				v.IncidentErrorHashCode = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "tags":
-			if r.optional(&seen, 17) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
+			if r.optional(&seen, 18) {
+				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
 			}
 		case "businessId":
-			if r.optional(&seen, 18) {
+			if r.optional(&seen, 19) {
 				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
@@ -654,7 +1234,69 @@ func (v *ClockPinRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfClockPinRequest, seen)
 }
 
-var fieldsOfClusterVariableSearchQueryFilterRequest = fieldTable{names: []string{"name", "value", "scope", "tenantId", "isTruncated"}, required: 0x0, closed: true}
+var fieldsOfClusterRebalanceRequest = fieldTable{names: []string{"replicationLagThreshold", "replicationTimeout", "maxTransferAttempts", "leaderWaitTimeout"}, required: 0x0, closed: false}
+
+func (v *ClusterRebalanceRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "replicationLagThreshold":
+			if r.optional(&seen, 0) {
+				v.ReplicationLagThreshold = Some(r.integer(0, math.MaxInt64))
+			}
+		case "replicationTimeout":
+			if r.optional(&seen, 1) {
+				v.ReplicationTimeout = Some(r.string(nil))
+			}
+		case "maxTransferAttempts":
+			if r.optional(&seen, 2) {
+				v.MaxTransferAttempts = Some(r.int32(1, math.MaxInt32))
+			}
+		case "leaderWaitTimeout":
+			if r.optional(&seen, 3) {
+				v.LeaderWaitTimeout = Some(r.string(nil))
+			}
+		default:
+			r.skipUnknown(&fieldsOfClusterRebalanceRequest)
+		}
+	}
+}
+
+var fieldsOfClusterRestoreRequest = fieldTable{names: []string{"from", "to", "backupIds", "overrides"}, required: 0x0, closed: false}
+
+func (v *ClusterRestoreRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "from":
+			if r.nullable(&seen, 0, &v.From.state) {
+				v.From = Some(r.time())
+			}
+		case "to":
+			if r.nullable(&seen, 1, &v.To.state) {
+				v.To = Some(r.time())
+			}
+		case "backupIds":
+			if r.optional(&seen, 2) {
+				v.BackupIDs = readList(r, nil, func(r *reader) int64 { return r.integer(math.MinInt64, math.MaxInt64) })
+			}
+		case "overrides":
+			if r.optional(&seen, 3) {
+				v.Overrides = readMap(r, nil, readObject[RestoreRequest])
+			}
+		default:
+			r.skipUnknown(&fieldsOfClusterRestoreRequest)
+		}
+	}
+}
+
+var fieldsOfClusterVariableSearchQueryFilterRequest = fieldTable{names: []string{"name", "value", "scope", "tenantId", "isTruncated", "metadata", "kind"}, required: 0x0, closed: true}
 
 func (v *ClusterVariableSearchQueryFilterRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -684,6 +1326,16 @@ func (v *ClusterVariableSearchQueryFilterRequest) decode(r *reader) {
 		case "isTruncated":
 			if r.optional(&seen, 4) {
 				v.IsTruncated = Some(r.bool())
+			}
+		case "metadata":
+			if r.optional(&seen, 5) {
+				v.Metadata = readMap(r, nil, func(r *reader) Filter[JSON] {
+					return readFilter(r, basicOps|ordinalOps|likeOp, func(r *reader) JSON { return r.stringOrNumber() })
+				})
+			}
+		case "kind":
+			if r.optional(&seen, 6) {
+				v.Kind = readFilter(r, basicOps|likeOp, func(r *reader) ClusterVariableKind { return ClusterVariableKind(r.enum(valuesOfClusterVariableKind)) })
 			}
 		default:
 			r.skipUnknown(&fieldsOfClusterVariableSearchQueryFilterRequest)
@@ -731,7 +1383,7 @@ func (v *ConditionalEvaluationInstruction) decode(r *reader) {
 		switch string(r.name) {
 		case "tenantId":
 			if r.optional(&seen, 0) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "processDefinitionKey":
 			if r.optional(&seen, 1) {
@@ -748,7 +1400,7 @@ func (v *ConditionalEvaluationInstruction) decode(r *reader) {
 	r.checkRequired(&fieldsOfConditionalEvaluationInstruction, seen)
 }
 
-var fieldsOfCorrelatedMessageSubscriptionFilter = fieldTable{names: []string{"correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"}, required: 0x0, closed: true}
+var fieldsOfCorrelatedMessageSubscriptionFilter = fieldTable{names: []string{"businessId", "correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"}, required: 0x0, closed: true}
 
 func (v *CorrelatedMessageSubscriptionFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -757,52 +1409,56 @@ func (v *CorrelatedMessageSubscriptionFilter) decode(r *reader) {
 	var seen uint64
 	for r.nextField() {
 		switch string(r.name) {
-		case "correlationKey":
+		case "businessId":
 			if r.optional(&seen, 0) {
+				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "correlationKey":
+			if r.optional(&seen, 1) {
 				v.CorrelationKey = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "correlationTime":
-			if r.optional(&seen, 1) {
+			if r.optional(&seen, 2) {
 				v.CorrelationTime = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
 			}
 		case "elementId":
-			if r.optional(&seen, 2) {
+			if r.optional(&seen, 3) {
 				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "elementInstanceKey":
-			if r.optional(&seen, 3) {
+			if r.optional(&seen, 4) {
 				v.ElementInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
 			}
 		case "messageKey":
-			if r.optional(&seen, 4) {
+			if r.optional(&seen, 5) {
 				v.MessageKey = readFilter(r, basicOps|notInOp, func(r *reader) MessageKey { return MessageKey(r.key()) })
 			}
 		case "messageName":
-			if r.optional(&seen, 5) {
+			if r.optional(&seen, 6) {
 				v.MessageName = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "partitionId":
-			if r.optional(&seen, 6) {
+			if r.optional(&seen, 7) {
 				v.PartitionID = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "processDefinitionId":
-			if r.optional(&seen, 7) {
+			if r.optional(&seen, 8) {
 				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionKey":
-			if r.optional(&seen, 8) {
+			if r.optional(&seen, 9) {
 				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
 			}
 		case "processInstanceKey":
-			if r.optional(&seen, 9) {
+			if r.optional(&seen, 10) {
 				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "subscriptionKey":
-			if r.optional(&seen, 10) {
+			if r.optional(&seen, 11) {
 				v.SubscriptionKey = readFilter(r, basicOps|notInOp, func(r *reader) MessageSubscriptionKey { return MessageSubscriptionKey(r.key()) })
 			}
 		case "tenantId":
-			if r.optional(&seen, 11) {
+			if r.optional(&seen, 12) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
@@ -827,7 +1483,7 @@ func (v *CorrelatedMessageSubscriptionSearchQuery) decode(r *reader) {
 			}
 		case "sort":
 			if r.optional(&seen, 1) {
-				v.Sort = r.sort([]string{"correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"})
+				v.Sort = r.sort([]string{"businessId", "correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"})
 			}
 		case "filter":
 			if r.optional(&seen, 2) {
@@ -840,7 +1496,7 @@ func (v *CorrelatedMessageSubscriptionSearchQuery) decode(r *reader) {
 	}
 }
 
-var fieldsOfCreateClusterVariableRequest = fieldTable{names: []string{"name", "value"}, required: 0x3, closed: false}
+var fieldsOfCreateClusterVariableRequest = fieldTable{names: []string{"name", "value", "metadata", "kind"}, required: 0x3, closed: false}
 
 func (v *CreateClusterVariableRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -851,11 +1507,19 @@ func (v *CreateClusterVariableRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
-				v.Name = r.string(nil)
+				v.Name = r.string(&stringRule8)
 			}
 		case "value":
 			if r.required(&seen, 1) {
 				v.Value = r.raw()
+			}
+		case "metadata":
+			if r.optional(&seen, 2) {
+				v.Metadata = readMap(r, &listRule9, func(r *reader) JSON { return r.stringOrNumber() })
+			}
+		case "kind":
+			if r.optional(&seen, 3) {
+				v.Kind = Some(ClusterVariableKind(r.enum(valuesOfClusterVariableKind)))
 			}
 		default:
 			r.skipUnknown(&fieldsOfCreateClusterVariableRequest)
@@ -897,7 +1561,7 @@ func (v *CreateGlobalTaskListenerRequest) decode(r *reader) {
 			}
 		case "id":
 			if r.required(&seen, 5) {
-				v.ID = r.string(nil)
+				v.ID = r.string(&stringRule10)
 			}
 		default:
 			r.skipUnknown(&fieldsOfCreateGlobalTaskListenerRequest)
@@ -917,7 +1581,7 @@ func (v *DecisionDefinitionFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "decisionDefinitionId":
 			if r.optional(&seen, 0) {
-				v.DecisionDefinitionID = Some(r.string(&stringRule4))
+				v.DecisionDefinitionID = Some(r.string(&stringRule1))
 			}
 		case "name":
 			if r.optional(&seen, 1) {
@@ -937,7 +1601,7 @@ func (v *DecisionDefinitionFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "decisionDefinitionKey":
 			if r.optional(&seen, 6) {
@@ -1001,7 +1665,7 @@ func (v *DecisionEvaluationInstruction) decode(r *reader) {
 		switch string(r.name) {
 		case "decisionDefinitionId":
 			if r.optional(&seen, 0) {
-				v.DecisionDefinitionID = Some(r.string(&stringRule4))
+				v.DecisionDefinitionID = Some(r.string(&stringRule1))
 			}
 		case "variables":
 			if r.optional(&seen, 1) {
@@ -1009,7 +1673,7 @@ func (v *DecisionEvaluationInstruction) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "decisionDefinitionKey":
 			if r.optional(&seen, 3) {
@@ -1046,7 +1710,7 @@ func (v *DecisionInstanceDeletionBatchOperationRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfDecisionInstanceDeletionBatchOperationRequest, seen)
 }
 
-var fieldsOfDecisionInstanceFilter = fieldTable{names: []string{"decisionEvaluationInstanceKey", "state", "evaluationFailure", "evaluationDate", "decisionDefinitionId", "decisionDefinitionName", "decisionDefinitionVersion", "decisionDefinitionType", "tenantId", "decisionEvaluationKey", "processDefinitionKey", "processInstanceKey", "decisionDefinitionKey", "elementInstanceKey", "rootDecisionDefinitionKey", "decisionRequirementsKey"}, required: 0x0, closed: true}
+var fieldsOfDecisionInstanceFilter = fieldTable{names: []string{"decisionEvaluationInstanceKey", "state", "evaluationFailure", "evaluationDate", "decisionDefinitionId", "decisionDefinitionName", "decisionDefinitionVersion", "decisionDefinitionType", "tenantId", "decisionEvaluationKey", "processDefinitionKey", "processInstanceKey", "businessId", "decisionDefinitionKey", "elementInstanceKey", "rootDecisionDefinitionKey", "decisionRequirementsKey"}, required: 0x0, closed: true}
 
 func (v *DecisionInstanceFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -1057,7 +1721,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "decisionEvaluationInstanceKey":
 			if r.optional(&seen, 0) {
-				v.DecisionEvaluationInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) string { return r.string(&stringRule5) })
+				v.DecisionEvaluationInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) string { return r.string(&stringRule11) })
 			}
 		case "state":
 			if r.optional(&seen, 1) {
@@ -1075,7 +1739,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 			}
 		case "decisionDefinitionId":
 			if r.optional(&seen, 4) {
-				v.DecisionDefinitionID = Some(r.string(&stringRule4))
+				v.DecisionDefinitionID = Some(r.string(&stringRule1))
 			}
 		case "decisionDefinitionName":
 			if r.optional(&seen, 5) {
@@ -1091,7 +1755,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 8) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "decisionEvaluationKey":
 			if r.optional(&seen, 9) {
@@ -1105,20 +1769,24 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 			if r.optional(&seen, 11) {
 				v.ProcessInstanceKey = Some(ProcessInstanceKey(r.key()))
 			}
-		case "decisionDefinitionKey":
+		case "businessId":
 			if r.optional(&seen, 12) {
+				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "decisionDefinitionKey":
+			if r.optional(&seen, 13) {
 				v.DecisionDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) DecisionDefinitionKey { return DecisionDefinitionKey(r.key()) })
 			}
 		case "elementInstanceKey":
-			if r.optional(&seen, 13) {
+			if r.optional(&seen, 14) {
 				v.ElementInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
 			}
 		case "rootDecisionDefinitionKey":
-			if r.optional(&seen, 14) {
+			if r.optional(&seen, 15) {
 				v.RootDecisionDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) DecisionDefinitionKey { return DecisionDefinitionKey(r.key()) })
 			}
 		case "decisionRequirementsKey":
-			if r.optional(&seen, 15) {
+			if r.optional(&seen, 16) {
 				v.DecisionRequirementsKey = readFilter(r, basicOps|notInOp, func(r *reader) DecisionRequirementsKey { return DecisionRequirementsKey(r.key()) })
 			}
 		default:
@@ -1143,7 +1811,7 @@ func (v *DecisionInstanceSearchQuery) decode(r *reader) {
 			}
 		case "sort":
 			if r.optional(&seen, 1) {
-				v.Sort = r.sort([]string{"decisionDefinitionId", "decisionDefinitionKey", "decisionDefinitionName", "decisionDefinitionType", "decisionDefinitionVersion", "decisionEvaluationInstanceKey", "decisionEvaluationKey", "elementInstanceKey", "evaluationDate", "evaluationFailure", "processDefinitionKey", "processInstanceKey", "rootDecisionDefinitionKey", "state", "tenantId"})
+				v.Sort = r.sort([]string{"businessId", "decisionDefinitionId", "decisionDefinitionKey", "decisionDefinitionName", "decisionDefinitionType", "decisionDefinitionVersion", "decisionEvaluationInstanceKey", "decisionEvaluationKey", "elementInstanceKey", "evaluationDate", "evaluationFailure", "processDefinitionKey", "processInstanceKey", "rootDecisionDefinitionKey", "state", "tenantId"})
 			}
 		case "filter":
 			if r.optional(&seen, 2) {
@@ -1183,7 +1851,7 @@ func (v *DecisionRequirementsFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 4) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "resourceName":
 			if r.optional(&seen, 5) {
@@ -1294,7 +1962,7 @@ func (v *DocumentMetadata) decode(r *reader) {
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 4) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule4))
+				v.ProcessDefinitionID = Some(r.string(&stringRule1))
 			}
 		case "processInstanceKey":
 			if r.optional(&seen, 5) {
@@ -1310,7 +1978,87 @@ func (v *DocumentMetadata) decode(r *reader) {
 	}
 }
 
-var fieldsOfElementInstanceFilter = fieldTable{names: []string{"processDefinitionId", "state", "type", "elementId", "elementName", "hasIncident", "tenantId", "elementInstanceKey", "processInstanceKey", "processDefinitionKey", "incidentKey", "startDate", "endDate", "elementInstanceScopeKey"}, required: 0x0, closed: true}
+var fieldsOfDocumentMetadataResponse = fieldTable{names: []string{"contentType", "fileName", "expiresAt", "size", "processDefinitionId", "processInstanceKey", "customProperties"}, required: 0x7f, closed: false}
+
+func (v *DocumentMetadataResponse) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "contentType":
+			if r.required(&seen, 0) {
+				v.ContentType = r.string(nil)
+			}
+		case "fileName":
+			if r.required(&seen, 1) {
+				v.FileName = r.string(nil)
+			}
+		case "expiresAt":
+			if r.nullable(&seen, 2, &v.ExpiresAt.state) {
+				v.ExpiresAt = Some(r.time())
+			}
+		case "size":
+			if r.required(&seen, 3) {
+				v.Size = r.integer(math.MinInt64, math.MaxInt64)
+			}
+		case "processDefinitionId":
+			if r.nullable(&seen, 4, &v.ProcessDefinitionID.state) {
+				v.ProcessDefinitionID = Some(r.string(&stringRule1))
+			}
+		case "processInstanceKey":
+			if r.nullable(&seen, 5, &v.ProcessInstanceKey.state) {
+				v.ProcessInstanceKey = Some(ProcessInstanceKey(r.key()))
+			}
+		case "customProperties":
+			if r.required(&seen, 6) {
+				v.CustomProperties = r.rawObject()
+			}
+		default:
+			r.skipUnknown(&fieldsOfDocumentMetadataResponse)
+		}
+	}
+	r.checkRequired(&fieldsOfDocumentMetadataResponse, seen)
+}
+
+var fieldsOfDocumentReference = fieldTable{names: []string{"camunda.document.type", "storeId", "documentId", "contentHash", "metadata"}, required: 0x1f, closed: false}
+
+func (v *DocumentReference) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "camunda.document.type":
+			if r.required(&seen, 0) {
+				v.CamundaDocumentType = DocumentReferenceCamundaDocumentType(r.enum(valuesOfDocumentReferenceCamundaDocumentType))
+			}
+		case "storeId":
+			if r.required(&seen, 1) {
+				v.StoreID = r.string(nil)
+			}
+		case "documentId":
+			if r.required(&seen, 2) {
+				v.DocumentID = r.string(nil)
+			}
+		case "contentHash":
+			if r.nullable(&seen, 3, &v.ContentHash.state) {
+				v.ContentHash = Some(r.string(nil))
+			}
+		case "metadata":
+			if r.required(&seen, 4) {
+				v.Metadata.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfDocumentReference)
+		}
+	}
+	r.checkRequired(&fieldsOfDocumentReference, seen)
+}
+
+var fieldsOfElementInstanceFilter = fieldTable{names: []string{"processDefinitionId", "state", "type", "elementId", "elementName", "hasIncident", "tenantId", "elementInstanceKey", "processInstanceKey", "processDefinitionKey", "incidentKey", "startDate", "endDate", "elementInstanceScopeKey", "$or"}, required: 0x0, closed: true}
 
 func (v *ElementInstanceFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -1321,7 +2069,7 @@ func (v *ElementInstanceFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "processDefinitionId":
 			if r.optional(&seen, 0) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule4))
+				v.ProcessDefinitionID = Some(r.string(&stringRule1))
 			}
 		case "state":
 			if r.optional(&seen, 1) {
@@ -1335,11 +2083,11 @@ func (v *ElementInstanceFilter) decode(r *reader) {
 			}
 		case "elementId":
 			if r.optional(&seen, 3) {
-				v.ElementID = Some(r.string(nil))
+				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "elementName":
 			if r.optional(&seen, 4) {
-				v.ElementName = Some(r.string(nil))
+				v.ElementName = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasIncident":
 			if r.optional(&seen, 5) {
@@ -1347,7 +2095,84 @@ func (v *ElementInstanceFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 6) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
+			}
+		case "elementInstanceKey":
+			if r.optional(&seen, 7) {
+				v.ElementInstanceKey = Some(ElementInstanceKey(r.key()))
+			}
+		case "processInstanceKey":
+			if r.optional(&seen, 8) {
+				v.ProcessInstanceKey = Some(ProcessInstanceKey(r.key()))
+			}
+		case "processDefinitionKey":
+			if r.optional(&seen, 9) {
+				v.ProcessDefinitionKey = Some(ProcessDefinitionKey(r.key()))
+			}
+		case "incidentKey":
+			if r.optional(&seen, 10) {
+				v.IncidentKey = Some(IncidentKey(r.key()))
+			}
+		case "startDate":
+			if r.optional(&seen, 11) {
+				v.StartDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "endDate":
+			if r.optional(&seen, 12) {
+				v.EndDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "elementInstanceScopeKey":
+			if r.optional(&seen, 13) {
+				v.ElementInstanceScopeKey = Some(ScopeKey(r.key()))
+			}
+		case "$or":
+			if r.optional(&seen, 14) {
+				v.Or = readList(r, nil, readObject[ElementInstanceFilterFields])
+			}
+		default:
+			r.skipUnknown(&fieldsOfElementInstanceFilter)
+		}
+	}
+}
+
+var fieldsOfElementInstanceFilterFields = fieldTable{names: []string{"processDefinitionId", "state", "type", "elementId", "elementName", "hasIncident", "tenantId", "elementInstanceKey", "processInstanceKey", "processDefinitionKey", "incidentKey", "startDate", "endDate", "elementInstanceScopeKey"}, required: 0x0, closed: true}
+
+func (v *ElementInstanceFilterFields) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "processDefinitionId":
+			if r.optional(&seen, 0) {
+				v.ProcessDefinitionID = Some(r.string(&stringRule1))
+			}
+		case "state":
+			if r.optional(&seen, 1) {
+				v.State = readFilter(r, basicOps|likeOp, func(r *reader) ElementInstanceState {
+					return ElementInstanceState(r.enum(valuesOfElementInstanceState))
+				})
+			}
+		case "type":
+			if r.optional(&seen, 2) {
+				v.Type = Some(ElementInstanceType(r.enum(valuesOfElementInstanceType)))
+			}
+		case "elementId":
+			if r.optional(&seen, 3) {
+				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "elementName":
+			if r.optional(&seen, 4) {
+				v.ElementName = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "hasIncident":
+			if r.optional(&seen, 5) {
+				v.HasIncident = Some(r.bool())
+			}
+		case "tenantId":
+			if r.optional(&seen, 6) {
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "elementInstanceKey":
 			if r.optional(&seen, 7) {
@@ -1378,7 +2203,7 @@ func (v *ElementInstanceFilter) decode(r *reader) {
 				v.ElementInstanceScopeKey = Some(ScopeKey(r.key()))
 			}
 		default:
-			r.skipUnknown(&fieldsOfElementInstanceFilter)
+			r.skipUnknown(&fieldsOfElementInstanceFilterFields)
 		}
 	}
 }
@@ -1412,7 +2237,77 @@ func (v *ElementInstanceSearchQuery) decode(r *reader) {
 	}
 }
 
-var fieldsOfExpressionEvaluationRequest = fieldTable{names: []string{"expression", "tenantId", "variables"}, required: 0x1, closed: false}
+var fieldsOfElementInstanceWaitStateFilter = fieldTable{names: []string{"elementInstanceKey", "processInstanceKey", "rootProcessInstanceKey", "elementId", "elementType", "waitStateType"}, required: 0x0, closed: true}
+
+func (v *ElementInstanceWaitStateFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "elementInstanceKey":
+			if r.optional(&seen, 0) {
+				v.ElementInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
+			}
+		case "processInstanceKey":
+			if r.optional(&seen, 1) {
+				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
+			}
+		case "rootProcessInstanceKey":
+			if r.optional(&seen, 2) {
+				v.RootProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
+			}
+		case "elementId":
+			if r.optional(&seen, 3) {
+				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "elementType":
+			if r.optional(&seen, 4) {
+				v.ElementType = readFilter(r, basicOps|likeOp, func(r *reader) WaitStateElementType {
+					return WaitStateElementType(r.enum(valuesOfWaitStateElementType))
+				})
+			}
+		case "waitStateType":
+			if r.optional(&seen, 5) {
+				v.WaitStateType = readFilter(r, basicOps|likeOp, func(r *reader) WaitStateType { return WaitStateType(r.enum(valuesOfWaitStateType)) })
+			}
+		default:
+			r.skipUnknown(&fieldsOfElementInstanceWaitStateFilter)
+		}
+	}
+}
+
+var fieldsOfElementInstanceWaitStateQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+
+func (v *ElementInstanceWaitStateQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "sort":
+			if r.optional(&seen, 1) {
+				v.Sort = r.sort([]string{"elementInstanceKey", "processInstanceKey", "rootProcessInstanceKey", "elementId"})
+			}
+		case "filter":
+			if r.optional(&seen, 2) {
+				v.Filter = new(ElementInstanceWaitStateFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfElementInstanceWaitStateQuery)
+		}
+	}
+}
+
+var fieldsOfExpressionEvaluationRequest = fieldTable{names: []string{"expression", "tenantId", "scopeKey", "variables"}, required: 0x1, closed: false}
 
 func (v *ExpressionEvaluationRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -1429,8 +2324,12 @@ func (v *ExpressionEvaluationRequest) decode(r *reader) {
 			if r.optional(&seen, 1) {
 				v.TenantID = Some(r.string(nil))
 			}
-		case "variables":
+		case "scopeKey":
 			if r.optional(&seen, 2) {
+				v.ScopeKey = Some(ScopeKey(r.key()))
+			}
+		case "variables":
+			if r.optional(&seen, 3) {
 				v.Variables = r.rawObject()
 			}
 		default:
@@ -1529,7 +2428,7 @@ func (v *GroupCreateRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "groupId":
 			if r.required(&seen, 0) {
-				v.GroupID = r.string(nil)
+				v.GroupID = r.string(&stringRule4)
 			}
 		case "name":
 			if r.required(&seen, 1) {
@@ -1546,7 +2445,7 @@ func (v *GroupCreateRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfGroupCreateRequest, seen)
 }
 
-var fieldsOfGroupFilter = fieldTable{names: []string{"groupId", "name"}, required: 0x0, closed: true}
+var fieldsOfGroupFilter = fieldTable{names: []string{"groupId", "name", "$or"}, required: 0x0, closed: true}
 
 func (v *GroupFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -1561,10 +2460,37 @@ func (v *GroupFilter) decode(r *reader) {
 			}
 		case "name":
 			if r.optional(&seen, 1) {
-				v.Name = Some(r.string(nil))
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "$or":
+			if r.optional(&seen, 2) {
+				v.Or = readList(r, nil, readObject[GroupFilterFields])
 			}
 		default:
 			r.skipUnknown(&fieldsOfGroupFilter)
+		}
+	}
+}
+
+var fieldsOfGroupFilterFields = fieldTable{names: []string{"groupId", "name"}, required: 0x0, closed: true}
+
+func (v *GroupFilterFields) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "groupId":
+			if r.optional(&seen, 0) {
+				v.GroupID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "name":
+			if r.optional(&seen, 1) {
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfGroupFilterFields)
 		}
 	}
 }
@@ -1806,7 +2732,7 @@ func (v *IncidentSearchQuery) decode(r *reader) {
 	}
 }
 
-var fieldsOfJobActivationRequest = fieldTable{names: []string{"type", "worker", "timeout", "maxJobsToActivate", "fetchVariable", "requestTimeout", "tenantIds", "tenantFilter"}, required: 0xd, closed: true}
+var fieldsOfJobActivationRequest = fieldTable{names: []string{"type", "worker", "timeout", "maxJobsToActivate", "fetchVariable", "requestTimeout", "tenantIds", "tenantFilter", "withLease"}, required: 0xd, closed: true}
 
 func (v *JobActivationRequest) decode(r *reader) {
 	v.TenantFilter = TenantFilterEnumProvided
@@ -1842,11 +2768,15 @@ func (v *JobActivationRequest) decode(r *reader) {
 			}
 		case "tenantIds":
 			if r.optional(&seen, 6) {
-				v.TenantIDs = readList(r, nil, func(r *reader) string { return r.string(&stringRule3) })
+				v.TenantIDs = readList(r, nil, func(r *reader) string { return r.string(&stringRule7) })
 			}
 		case "tenantFilter":
 			if r.optional(&seen, 7) {
 				v.TenantFilter = TenantFilterEnum(r.enum(valuesOfTenantFilterEnum))
+			}
+		case "withLease":
+			if r.nullable(&seen, 8, &v.WithLease.state) {
+				v.WithLease = Some(r.bool())
 			}
 		default:
 			r.skipUnknown(&fieldsOfJobActivationRequest)
@@ -1855,7 +2785,35 @@ func (v *JobActivationRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfJobActivationRequest, seen)
 }
 
-var fieldsOfJobChangeset = fieldTable{names: []string{"retries", "timeout"}, required: 0x0, closed: false}
+var fieldsOfJobBatchUpdateRequest = fieldTable{names: []string{"filter", "changeset", "operationReference"}, required: 0x3, closed: true}
+
+func (v *JobBatchUpdateRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "filter":
+			if r.required(&seen, 0) {
+				v.Filter.decode(r)
+			}
+		case "changeset":
+			if r.required(&seen, 1) {
+				v.Changeset.decode(r)
+			}
+		case "operationReference":
+			if r.optional(&seen, 2) {
+				v.OperationReference = Some(r.integer(1, math.MaxInt64))
+			}
+		default:
+			r.skipUnknown(&fieldsOfJobBatchUpdateRequest)
+		}
+	}
+	r.checkRequired(&fieldsOfJobBatchUpdateRequest, seen)
+}
+
+var fieldsOfJobChangeset = fieldTable{names: []string{"retries", "timeout", "priority"}, required: 0x0, closed: false}
 
 func (v *JobChangeset) decode(r *reader) {
 	if !r.openObject() {
@@ -1872,13 +2830,17 @@ func (v *JobChangeset) decode(r *reader) {
 			if r.nullable(&seen, 1, &v.Timeout.state) {
 				v.Timeout = Some(r.integer(math.MinInt64, math.MaxInt64))
 			}
+		case "priority":
+			if r.nullable(&seen, 2, &v.Priority.state) {
+				v.Priority = Some(r.int32(math.MinInt32, math.MaxInt32))
+			}
 		default:
 			r.skipUnknown(&fieldsOfJobChangeset)
 		}
 	}
 }
 
-var fieldsOfJobCompletionRequest = fieldTable{names: []string{"variables", "result"}, required: 0x0, closed: true}
+var fieldsOfJobCompletionRequest = fieldTable{names: []string{"variables", "result", "jobLeaseToken", "businessId"}, required: 0x0, closed: true}
 
 func (v *JobCompletionRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -1896,13 +2858,21 @@ func (v *JobCompletionRequest) decode(r *reader) {
 				v.Result = new(JobResult)
 				v.Result.decode(r)
 			}
+		case "jobLeaseToken":
+			if r.nullable(&seen, 2, &v.JobLeaseToken.state) {
+				v.JobLeaseToken = Some(r.string(&stringRule2))
+			}
+		case "businessId":
+			if r.nullable(&seen, 3, &v.BusinessID.state) {
+				v.BusinessID = Some(r.string(&stringRule4))
+			}
 		default:
 			r.skipUnknown(&fieldsOfJobCompletionRequest)
 		}
 	}
 }
 
-var fieldsOfJobErrorRequest = fieldTable{names: []string{"errorCode", "errorMessage", "variables"}, required: 0x1, closed: true}
+var fieldsOfJobErrorRequest = fieldTable{names: []string{"errorCode", "errorMessage", "variables", "jobLeaseToken"}, required: 0x1, closed: true}
 
 func (v *JobErrorRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -1922,6 +2892,10 @@ func (v *JobErrorRequest) decode(r *reader) {
 		case "variables":
 			if r.optional(&seen, 2) {
 				v.Variables = r.rawObject()
+			}
+		case "jobLeaseToken":
+			if r.nullable(&seen, 3, &v.JobLeaseToken.state) {
+				v.JobLeaseToken = Some(r.string(&stringRule2))
 			}
 		default:
 			r.skipUnknown(&fieldsOfJobErrorRequest)
@@ -1991,7 +2965,7 @@ func (v *JobErrorStatisticsQuery) decode(r *reader) {
 	r.checkRequired(&fieldsOfJobErrorStatisticsQuery, seen)
 }
 
-var fieldsOfJobFailRequest = fieldTable{names: []string{"retries", "errorMessage", "retryBackOff", "variables"}, required: 0x0, closed: true}
+var fieldsOfJobFailRequest = fieldTable{names: []string{"retries", "errorMessage", "retryBackOff", "variables", "jobLeaseToken"}, required: 0x0, closed: true}
 
 func (v *JobFailRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -2016,13 +2990,17 @@ func (v *JobFailRequest) decode(r *reader) {
 			if r.optional(&seen, 3) {
 				v.Variables = r.rawObject()
 			}
+		case "jobLeaseToken":
+			if r.nullable(&seen, 4, &v.JobLeaseToken.state) {
+				v.JobLeaseToken = Some(r.string(&stringRule2))
+			}
 		default:
 			r.skipUnknown(&fieldsOfJobFailRequest)
 		}
 	}
 }
 
-var fieldsOfJobFilter = fieldTable{names: []string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker", "creationTime", "lastUpdateTime"}, required: 0x0, closed: true}
+var fieldsOfJobFilter = fieldTable{names: []string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "priority", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker", "creationTime", "lastUpdateTime"}, required: 0x0, closed: true}
 
 func (v *JobFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -2081,44 +3059,48 @@ func (v *JobFilter) decode(r *reader) {
 					return JobListenerEventType(r.enum(valuesOfJobListenerEventType))
 				})
 			}
-		case "processDefinitionId":
+		case "priority":
 			if r.optional(&seen, 12) {
+				v.Priority = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
+			}
+		case "processDefinitionId":
+			if r.optional(&seen, 13) {
 				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionKey":
-			if r.optional(&seen, 13) {
+			if r.optional(&seen, 14) {
 				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
 			}
 		case "processInstanceKey":
-			if r.optional(&seen, 14) {
+			if r.optional(&seen, 15) {
 				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "retries":
-			if r.optional(&seen, 15) {
+			if r.optional(&seen, 16) {
 				v.Retries = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "state":
-			if r.optional(&seen, 16) {
+			if r.optional(&seen, 17) {
 				v.State = readFilter(r, basicOps|likeOp, func(r *reader) JobState { return JobState(r.enum(valuesOfJobState)) })
 			}
 		case "tenantId":
-			if r.optional(&seen, 17) {
+			if r.optional(&seen, 18) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "type":
-			if r.optional(&seen, 18) {
+			if r.optional(&seen, 19) {
 				v.Type = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "worker":
-			if r.optional(&seen, 19) {
+			if r.optional(&seen, 20) {
 				v.Worker = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "creationTime":
-			if r.optional(&seen, 20) {
+			if r.optional(&seen, 21) {
 				v.CreationTime = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
 			}
 		case "lastUpdateTime":
-			if r.optional(&seen, 21) {
+			if r.optional(&seen, 22) {
 				v.LastUpdateTime = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
 			}
 		default:
@@ -2258,7 +3240,7 @@ func (v *JobSearchQuery) decode(r *reader) {
 			}
 		case "sort":
 			if r.optional(&seen, 1) {
-				v.Sort = r.sort([]string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker"})
+				v.Sort = r.sort([]string{"creationTime", "deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "priority", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker"})
 			}
 		case "filter":
 			if r.optional(&seen, 2) {
@@ -2381,7 +3363,7 @@ func (v *JobTypeStatisticsQuery) decode(r *reader) {
 	}
 }
 
-var fieldsOfJobUpdateRequest = fieldTable{names: []string{"changeset", "operationReference"}, required: 0x1, closed: true}
+var fieldsOfJobUpdateRequest = fieldTable{names: []string{"changeset", "operationReference", "jobLeaseToken"}, required: 0x1, closed: true}
 
 func (v *JobUpdateRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -2397,6 +3379,10 @@ func (v *JobUpdateRequest) decode(r *reader) {
 		case "operationReference":
 			if r.optional(&seen, 1) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
+			}
+		case "jobLeaseToken":
+			if r.nullable(&seen, 2, &v.JobLeaseToken.state) {
+				v.JobLeaseToken = Some(r.string(&stringRule2))
 			}
 		default:
 			r.skipUnknown(&fieldsOfJobUpdateRequest)
@@ -2481,7 +3467,7 @@ func (v *MappingRuleCreateRequest) decode(r *reader) {
 			}
 		case "mappingRuleId":
 			if r.required(&seen, 3) {
-				v.MappingRuleID = r.string(nil)
+				v.MappingRuleID = r.string(&stringRule7)
 			}
 		default:
 			r.skipUnknown(&fieldsOfMappingRuleCreateRequest)
@@ -2518,7 +3504,7 @@ func (v *MappingRuleCreateUpdateRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfMappingRuleCreateUpdateRequest, seen)
 }
 
-var fieldsOfMappingRuleFilter = fieldTable{names: []string{"claimName", "claimValue", "name", "mappingRuleId"}, required: 0x0, closed: true}
+var fieldsOfMappingRuleFilter = fieldTable{names: []string{"claimName", "claimValue", "name", "mappingRuleId", "$or"}, required: 0x0, closed: true}
 
 func (v *MappingRuleFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -2537,14 +3523,49 @@ func (v *MappingRuleFilter) decode(r *reader) {
 			}
 		case "name":
 			if r.optional(&seen, 2) {
-				v.Name = Some(r.string(nil))
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "mappingRuleId":
 			if r.optional(&seen, 3) {
-				v.MappingRuleID = Some(r.string(nil))
+				v.MappingRuleID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "$or":
+			if r.optional(&seen, 4) {
+				v.Or = readList(r, nil, readObject[MappingRuleFilterFields])
 			}
 		default:
 			r.skipUnknown(&fieldsOfMappingRuleFilter)
+		}
+	}
+}
+
+var fieldsOfMappingRuleFilterFields = fieldTable{names: []string{"claimName", "claimValue", "name", "mappingRuleId"}, required: 0x0, closed: true}
+
+func (v *MappingRuleFilterFields) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "claimName":
+			if r.optional(&seen, 0) {
+				v.ClaimName = Some(r.string(nil))
+			}
+		case "claimValue":
+			if r.optional(&seen, 1) {
+				v.ClaimValue = Some(r.string(nil))
+			}
+		case "name":
+			if r.optional(&seen, 2) {
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "mappingRuleId":
+			if r.optional(&seen, 3) {
+				v.MappingRuleID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfMappingRuleFilterFields)
 		}
 	}
 }
@@ -2578,7 +3599,7 @@ func (v *MappingRuleSearchQueryRequest) decode(r *reader) {
 	}
 }
 
-var fieldsOfMessageCorrelationRequest = fieldTable{names: []string{"name", "correlationKey", "variables", "tenantId"}, required: 0x1, closed: true}
+var fieldsOfMessageCorrelationRequest = fieldTable{names: []string{"name", "correlationKey", "variables", "tenantId", "businessId"}, required: 0x1, closed: true}
 
 func (v *MessageCorrelationRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -2601,7 +3622,11 @@ func (v *MessageCorrelationRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 3) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
+			}
+		case "businessId":
+			if r.optional(&seen, 4) {
+				v.BusinessID = Some(r.string(&stringRule4))
 			}
 		default:
 			r.skipUnknown(&fieldsOfMessageCorrelationRequest)
@@ -2610,7 +3635,7 @@ func (v *MessageCorrelationRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfMessageCorrelationRequest, seen)
 }
 
-var fieldsOfMessagePublicationRequest = fieldTable{names: []string{"name", "correlationKey", "timeToLive", "messageId", "variables", "tenantId"}, required: 0x1, closed: true}
+var fieldsOfMessagePublicationRequest = fieldTable{names: []string{"name", "correlationKey", "timeToLive", "messageId", "variables", "tenantId", "businessId"}, required: 0x1, closed: true}
 
 func (v *MessagePublicationRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -2641,7 +3666,11 @@ func (v *MessagePublicationRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
+			}
+		case "businessId":
+			if r.optional(&seen, 6) {
+				v.BusinessID = Some(r.string(&stringRule4))
 			}
 		default:
 			r.skipUnknown(&fieldsOfMessagePublicationRequest)
@@ -2650,7 +3679,7 @@ func (v *MessagePublicationRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfMessagePublicationRequest, seen)
 }
 
-var fieldsOfMessageSubscriptionFilter = fieldTable{names: []string{"messageSubscriptionKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "lastUpdatedDate", "messageName", "correlationKey", "tenantId"}, required: 0x0, closed: true}
+var fieldsOfMessageSubscriptionFilter = fieldTable{names: []string{"messageSubscriptionKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "lastUpdatedDate", "messageName", "correlationKey", "tenantId", "messageSubscriptionType", "processDefinitionName", "processDefinitionVersion", "toolName", "inboundConnectorType", "businessId"}, required: 0x0, closed: true}
 
 func (v *MessageSubscriptionFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -2705,6 +3734,32 @@ func (v *MessageSubscriptionFilter) decode(r *reader) {
 			if r.optional(&seen, 10) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
+		case "messageSubscriptionType":
+			if r.optional(&seen, 11) {
+				v.MessageSubscriptionType = readFilter(r, basicOps|likeOp, func(r *reader) MessageSubscriptionType {
+					return MessageSubscriptionType(r.enum(valuesOfMessageSubscriptionType))
+				})
+			}
+		case "processDefinitionName":
+			if r.optional(&seen, 12) {
+				v.ProcessDefinitionName = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "processDefinitionVersion":
+			if r.optional(&seen, 13) {
+				v.ProcessDefinitionVersion = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
+			}
+		case "toolName":
+			if r.optional(&seen, 14) {
+				v.ToolName = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "inboundConnectorType":
+			if r.optional(&seen, 15) {
+				v.InboundConnectorType = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "businessId":
+			if r.optional(&seen, 16) {
+				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
 		default:
 			r.skipUnknown(&fieldsOfMessageSubscriptionFilter)
 		}
@@ -2727,7 +3782,7 @@ func (v *MessageSubscriptionSearchQuery) decode(r *reader) {
 			}
 		case "sort":
 			if r.optional(&seen, 1) {
-				v.Sort = r.sort([]string{"messageSubscriptionKey", "processDefinitionId", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "lastUpdatedDate", "messageName", "correlationKey", "tenantId"})
+				v.Sort = r.sort([]string{"messageSubscriptionKey", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "messageSubscriptionType", "lastUpdatedDate", "messageName", "correlationKey", "tenantId", "toolName", "inboundConnectorType", "businessId"})
 			}
 		case "filter":
 			if r.optional(&seen, 2) {
@@ -2843,7 +3898,7 @@ func (v *ProcessDefinitionFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 6) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "processDefinitionKey":
 			if r.optional(&seen, 7) {
@@ -2898,11 +3953,11 @@ func (v *ProcessDefinitionInstanceVersionStatisticsFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "processDefinitionId":
 			if r.required(&seen, 0) {
-				v.ProcessDefinitionID = r.string(&stringRule4)
+				v.ProcessDefinitionID = r.string(&stringRule1)
 			}
 		case "tenantId":
 			if r.optional(&seen, 1) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		default:
 			r.skipUnknown(&fieldsOfProcessDefinitionInstanceVersionStatisticsFilter)
@@ -2994,7 +4049,7 @@ func (v *ProcessDefinitionSearchQuery) decode(r *reader) {
 	}
 }
 
-var fieldsOfProcessDefinitionStatisticsFilter = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "$or"}, required: 0x0, closed: true}
+var fieldsOfProcessDefinitionStatisticsFilter = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "suspendedDate", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "$or"}, required: 0x0, closed: true}
 
 func (v *ProcessDefinitionStatisticsFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -3021,70 +4076,74 @@ func (v *ProcessDefinitionStatisticsFilter) decode(r *reader) {
 			if r.optional(&seen, 3) {
 				v.HasIncident = Some(r.bool())
 			}
-		case "tenantId":
+		case "suspendedDate":
 			if r.optional(&seen, 4) {
+				v.SuspendedDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "tenantId":
+			if r.optional(&seen, 5) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "variables":
-			if r.optional(&seen, 5) {
+			if r.optional(&seen, 6) {
 				v.Variables = readList(r, nil, readObject[VariableValueFilterProperty])
 			}
 		case "processInstanceKey":
-			if r.optional(&seen, 6) {
+			if r.optional(&seen, 7) {
 				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "parentProcessInstanceKey":
-			if r.optional(&seen, 7) {
+			if r.optional(&seen, 8) {
 				v.ParentProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "parentElementInstanceKey":
-			if r.optional(&seen, 8) {
+			if r.optional(&seen, 9) {
 				v.ParentElementInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
 			}
 		case "batchOperationId":
-			if r.optional(&seen, 9) {
+			if r.optional(&seen, 10) {
 				v.BatchOperationID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "batchOperationKey":
-			if r.optional(&seen, 10) {
+			if r.optional(&seen, 11) {
 				v.BatchOperationKey = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "errorMessage":
-			if r.optional(&seen, 11) {
+			if r.optional(&seen, 12) {
 				v.ErrorMessage = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasRetriesLeft":
-			if r.optional(&seen, 12) {
+			if r.optional(&seen, 13) {
 				v.HasRetriesLeft = Some(r.bool())
 			}
 		case "elementInstanceState":
-			if r.optional(&seen, 13) {
+			if r.optional(&seen, 14) {
 				v.ElementInstanceState = readFilter(r, basicOps|likeOp, func(r *reader) ElementInstanceState {
 					return ElementInstanceState(r.enum(valuesOfElementInstanceState))
 				})
 			}
 		case "elementId":
-			if r.optional(&seen, 14) {
+			if r.optional(&seen, 15) {
 				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasElementInstanceIncident":
-			if r.optional(&seen, 15) {
+			if r.optional(&seen, 16) {
 				v.HasElementInstanceIncident = Some(r.bool())
 			}
 		case "incidentErrorHashCode":
-			if r.optional(&seen, 16) {
+			if r.optional(&seen, 17) {
 				v.IncidentErrorHashCode = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "tags":
-			if r.optional(&seen, 17) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
+			if r.optional(&seen, 18) {
+				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
 			}
 		case "businessId":
-			if r.optional(&seen, 18) {
+			if r.optional(&seen, 19) {
 				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "$or":
-			if r.optional(&seen, 19) {
+			if r.optional(&seen, 20) {
 				v.Or = readList(r, nil, readObject[BaseProcessInstanceFilterFields])
 			}
 		default:
@@ -3092,6 +4151,70 @@ func (v *ProcessDefinitionStatisticsFilter) decode(r *reader) {
 		}
 	}
 	checkUnique(r, v.Tags, "tags")
+}
+
+var fieldsOfProcessDefinitionVariableNameFilter = fieldTable{names: []string{"name"}, required: 0x0, closed: true}
+
+func (v *ProcessDefinitionVariableNameFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "name":
+			if r.optional(&seen, 0) {
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfProcessDefinitionVariableNameFilter)
+		}
+	}
+}
+
+var fieldsOfProcessDefinitionVariableNameSearchQuery = fieldTable{names: []string{"page", "filter"}, required: 0x0, closed: true}
+
+func (v *ProcessDefinitionVariableNameSearchQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "filter":
+			if r.optional(&seen, 1) {
+				v.Filter = new(ProcessDefinitionVariableNameFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfProcessDefinitionVariableNameSearchQuery)
+		}
+	}
+}
+
+var fieldsOfProcessInstanceBusinessIDAssignmentInstruction = fieldTable{names: []string{"businessId"}, required: 0x1, closed: true}
+
+func (v *ProcessInstanceBusinessIDAssignmentInstruction) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "businessId":
+			if r.required(&seen, 0) {
+				v.BusinessID = r.string(&stringRule4)
+			}
+		default:
+			r.skipUnknown(&fieldsOfProcessInstanceBusinessIDAssignmentInstruction)
+		}
+	}
+	r.checkRequired(&fieldsOfProcessInstanceBusinessIDAssignmentInstruction, seen)
 }
 
 var fieldsOfProcessInstanceCancellationBatchOperationRequest = fieldTable{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
@@ -3118,7 +4241,7 @@ func (v *ProcessInstanceCancellationBatchOperationRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfProcessInstanceCancellationBatchOperationRequest, seen)
 }
 
-var fieldsOfProcessInstanceCreationInstruction = fieldTable{names: []string{"processDefinitionKey", "processDefinitionVersion", "variables", "startInstructions", "runtimeInstructions", "tenantId", "operationReference", "awaitCompletion", "requestTimeout", "fetchVariables", "tags", "businessId", "processDefinitionId"}, required: 0x0, closed: true}
+var fieldsOfProcessInstanceCreationInstruction = fieldTable{names: []string{"processDefinitionKey", "processDefinitionVersion", "variables", "startInstructions", "runtimeInstructions", "tenantId", "operationReference", "awaitCompletion", "requestTimeout", "fetchVariables", "tags", "businessId", "processDefinitionId", "processDefinitionVersionTag"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceCreationInstruction) decode(r *reader) {
 	v.ProcessDefinitionVersion = -1
@@ -3150,7 +4273,7 @@ func (v *ProcessInstanceCreationInstruction) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "operationReference":
 			if r.optional(&seen, 6) {
@@ -3170,15 +4293,19 @@ func (v *ProcessInstanceCreationInstruction) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 10) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
+				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
 			}
 		case "businessId":
 			if r.optional(&seen, 11) {
-				v.BusinessID = Some(r.string(&stringRule6))
+				v.BusinessID = Some(r.string(&stringRule4))
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 12) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule4))
+				v.ProcessDefinitionID = Some(r.string(&stringRule1))
+			}
+		case "processDefinitionVersionTag":
+			if r.optional(&seen, 13) {
+				v.ProcessDefinitionVersionTag = Some(r.string(&stringRule2))
 			}
 		default:
 			r.skipUnknown(&fieldsOfProcessInstanceCreationInstruction)
@@ -3263,7 +4390,7 @@ func (v *ProcessInstanceDeletionBatchOperationRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfProcessInstanceDeletionBatchOperationRequest, seen)
 }
 
-var fieldsOfProcessInstanceFilter = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "$or"}, required: 0x0, closed: true}
+var fieldsOfProcessInstanceFilter = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "suspendedDate", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "$or"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -3290,90 +4417,94 @@ func (v *ProcessInstanceFilter) decode(r *reader) {
 			if r.optional(&seen, 3) {
 				v.HasIncident = Some(r.bool())
 			}
-		case "tenantId":
+		case "suspendedDate":
 			if r.optional(&seen, 4) {
+				v.SuspendedDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "tenantId":
+			if r.optional(&seen, 5) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "variables":
-			if r.optional(&seen, 5) {
+			if r.optional(&seen, 6) {
 				v.Variables = readList(r, nil, readObject[VariableValueFilterProperty])
 			}
 		case "processInstanceKey":
-			if r.optional(&seen, 6) {
+			if r.optional(&seen, 7) {
 				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "parentProcessInstanceKey":
-			if r.optional(&seen, 7) {
+			if r.optional(&seen, 8) {
 				v.ParentProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "parentElementInstanceKey":
-			if r.optional(&seen, 8) {
+			if r.optional(&seen, 9) {
 				v.ParentElementInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
 			}
 		case "batchOperationId":
-			if r.optional(&seen, 9) {
+			if r.optional(&seen, 10) {
 				v.BatchOperationID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "batchOperationKey":
-			if r.optional(&seen, 10) {
+			if r.optional(&seen, 11) {
 				v.BatchOperationKey = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "errorMessage":
-			if r.optional(&seen, 11) {
+			if r.optional(&seen, 12) {
 				v.ErrorMessage = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasRetriesLeft":
-			if r.optional(&seen, 12) {
+			if r.optional(&seen, 13) {
 				v.HasRetriesLeft = Some(r.bool())
 			}
 		case "elementInstanceState":
-			if r.optional(&seen, 13) {
+			if r.optional(&seen, 14) {
 				v.ElementInstanceState = readFilter(r, basicOps|likeOp, func(r *reader) ElementInstanceState {
 					return ElementInstanceState(r.enum(valuesOfElementInstanceState))
 				})
 			}
 		case "elementId":
-			if r.optional(&seen, 14) {
+			if r.optional(&seen, 15) {
 				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasElementInstanceIncident":
-			if r.optional(&seen, 15) {
+			if r.optional(&seen, 16) {
 				v.HasElementInstanceIncident = Some(r.bool())
 			}
 		case "incidentErrorHashCode":
-			if r.optional(&seen, 16) {
+			if r.optional(&seen, 17) {
 				v.IncidentErrorHashCode = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "tags":
-			if r.optional(&seen, 17) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
+			if r.optional(&seen, 18) {
+				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
 			}
 		case "businessId":
-			if r.optional(&seen, 18) {
+			if r.optional(&seen, 19) {
 				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionId":
-			if r.optional(&seen, 19) {
+			if r.optional(&seen, 20) {
 				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionName":
-			if r.optional(&seen, 20) {
+			if r.optional(&seen, 21) {
 				v.ProcessDefinitionName = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionVersion":
-			if r.optional(&seen, 21) {
+			if r.optional(&seen, 22) {
 				v.ProcessDefinitionVersion = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "processDefinitionVersionTag":
-			if r.optional(&seen, 22) {
+			if r.optional(&seen, 23) {
 				v.ProcessDefinitionVersionTag = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionKey":
-			if r.optional(&seen, 23) {
+			if r.optional(&seen, 24) {
 				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
 			}
 		case "$or":
-			if r.optional(&seen, 24) {
+			if r.optional(&seen, 25) {
 				v.Or = readList(r, nil, readObject[ProcessInstanceFilterFields])
 			}
 		default:
@@ -3383,7 +4514,7 @@ func (v *ProcessInstanceFilter) decode(r *reader) {
 	checkUnique(r, v.Tags, "tags")
 }
 
-var fieldsOfProcessInstanceFilterFields = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey"}, required: 0x0, closed: true}
+var fieldsOfProcessInstanceFilterFields = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "suspendedDate", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceFilterFields) decode(r *reader) {
 	if !r.openObject() {
@@ -3410,86 +4541,90 @@ func (v *ProcessInstanceFilterFields) decode(r *reader) {
 			if r.optional(&seen, 3) {
 				v.HasIncident = Some(r.bool())
 			}
-		case "tenantId":
+		case "suspendedDate":
 			if r.optional(&seen, 4) {
+				v.SuspendedDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "tenantId":
+			if r.optional(&seen, 5) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "variables":
-			if r.optional(&seen, 5) {
+			if r.optional(&seen, 6) {
 				v.Variables = readList(r, nil, readObject[VariableValueFilterProperty])
 			}
 		case "processInstanceKey":
-			if r.optional(&seen, 6) {
+			if r.optional(&seen, 7) {
 				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "parentProcessInstanceKey":
-			if r.optional(&seen, 7) {
+			if r.optional(&seen, 8) {
 				v.ParentProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "parentElementInstanceKey":
-			if r.optional(&seen, 8) {
+			if r.optional(&seen, 9) {
 				v.ParentElementInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ElementInstanceKey { return ElementInstanceKey(r.key()) })
 			}
 		case "batchOperationId":
-			if r.optional(&seen, 9) {
+			if r.optional(&seen, 10) {
 				v.BatchOperationID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "batchOperationKey":
-			if r.optional(&seen, 10) {
+			if r.optional(&seen, 11) {
 				v.BatchOperationKey = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "errorMessage":
-			if r.optional(&seen, 11) {
+			if r.optional(&seen, 12) {
 				v.ErrorMessage = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasRetriesLeft":
-			if r.optional(&seen, 12) {
+			if r.optional(&seen, 13) {
 				v.HasRetriesLeft = Some(r.bool())
 			}
 		case "elementInstanceState":
-			if r.optional(&seen, 13) {
+			if r.optional(&seen, 14) {
 				v.ElementInstanceState = readFilter(r, basicOps|likeOp, func(r *reader) ElementInstanceState {
 					return ElementInstanceState(r.enum(valuesOfElementInstanceState))
 				})
 			}
 		case "elementId":
-			if r.optional(&seen, 14) {
+			if r.optional(&seen, 15) {
 				v.ElementID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "hasElementInstanceIncident":
-			if r.optional(&seen, 15) {
+			if r.optional(&seen, 16) {
 				v.HasElementInstanceIncident = Some(r.bool())
 			}
 		case "incidentErrorHashCode":
-			if r.optional(&seen, 16) {
+			if r.optional(&seen, 17) {
 				v.IncidentErrorHashCode = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "tags":
-			if r.optional(&seen, 17) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
+			if r.optional(&seen, 18) {
+				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
 			}
 		case "businessId":
-			if r.optional(&seen, 18) {
+			if r.optional(&seen, 19) {
 				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionId":
-			if r.optional(&seen, 19) {
+			if r.optional(&seen, 20) {
 				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionName":
-			if r.optional(&seen, 20) {
+			if r.optional(&seen, 21) {
 				v.ProcessDefinitionName = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionVersion":
-			if r.optional(&seen, 21) {
+			if r.optional(&seen, 22) {
 				v.ProcessDefinitionVersion = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "processDefinitionVersionTag":
-			if r.optional(&seen, 22) {
+			if r.optional(&seen, 23) {
 				v.ProcessDefinitionVersionTag = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionKey":
-			if r.optional(&seen, 23) {
+			if r.optional(&seen, 24) {
 				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
 			}
 		default:
@@ -3771,6 +4906,30 @@ func (v *ProcessInstanceModificationTerminateInstruction) decode(r *reader) {
 	r.checkOneOf(&fieldsOfProcessInstanceModificationTerminateInstruction, seen, 0x3)
 }
 
+var fieldsOfProcessInstanceResumptionBatchOperationRequest = fieldTable{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
+
+func (v *ProcessInstanceResumptionBatchOperationRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "filter":
+			if r.required(&seen, 0) {
+				v.Filter.decode(r)
+			}
+		case "operationReference":
+			if r.optional(&seen, 1) {
+				v.OperationReference = Some(r.integer(1, math.MaxInt64))
+			}
+		default:
+			r.skipUnknown(&fieldsOfProcessInstanceResumptionBatchOperationRequest)
+		}
+	}
+	r.checkRequired(&fieldsOfProcessInstanceResumptionBatchOperationRequest, seen)
+}
+
 var fieldsOfProcessInstanceSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceSearchQuery) decode(r *reader) {
@@ -3787,7 +4946,7 @@ func (v *ProcessInstanceSearchQuery) decode(r *reader) {
 			}
 		case "sort":
 			if r.optional(&seen, 1) {
-				v.Sort = r.sort([]string{"processInstanceKey", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "parentProcessInstanceKey", "parentElementInstanceKey", "startDate", "endDate", "state", "hasIncident", "tenantId", "businessId"})
+				v.Sort = r.sort([]string{"processInstanceKey", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "parentProcessInstanceKey", "parentElementInstanceKey", "startDate", "endDate", "suspendedDate", "state", "hasIncident", "tenantId", "businessId"})
 			}
 		case "filter":
 			if r.optional(&seen, 2) {
@@ -3796,6 +4955,148 @@ func (v *ProcessInstanceSearchQuery) decode(r *reader) {
 			}
 		default:
 			r.skipUnknown(&fieldsOfProcessInstanceSearchQuery)
+		}
+	}
+}
+
+var fieldsOfProcessInstanceSuspensionBatchOperationRequest = fieldTable{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
+
+func (v *ProcessInstanceSuspensionBatchOperationRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "filter":
+			if r.required(&seen, 0) {
+				v.Filter.decode(r)
+			}
+		case "operationReference":
+			if r.optional(&seen, 1) {
+				v.OperationReference = Some(r.integer(1, math.MaxInt64))
+			}
+		default:
+			r.skipUnknown(&fieldsOfProcessInstanceSuspensionBatchOperationRequest)
+		}
+	}
+	r.checkRequired(&fieldsOfProcessInstanceSuspensionBatchOperationRequest, seen)
+}
+
+var fieldsOfResourceFilter = fieldTable{names: []string{"resourceKey", "resourceName", "resourceId", "version", "versionTag", "deploymentKey", "tenantId"}, required: 0x0, closed: true}
+
+func (v *ResourceFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "resourceKey":
+			if r.optional(&seen, 0) {
+				v.ResourceKey = readFilter(r, basicOps|notInOp, func(r *reader) ResourceKey { return ResourceKey(r.key()) })
+			}
+		case "resourceName":
+			if r.optional(&seen, 1) {
+				v.ResourceName = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "resourceId":
+			if r.optional(&seen, 2) {
+				v.ResourceID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "version":
+			if r.optional(&seen, 3) {
+				v.Version = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
+			}
+		case "versionTag":
+			if r.optional(&seen, 4) {
+				v.VersionTag = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "deploymentKey":
+			if r.optional(&seen, 5) {
+				v.DeploymentKey = readFilter(r, basicOps|notInOp, func(r *reader) DeploymentKey { return DeploymentKey(r.key()) })
+			}
+		case "tenantId":
+			if r.optional(&seen, 6) {
+				v.TenantID = Some(r.string(&stringRule7))
+			}
+		default:
+			r.skipUnknown(&fieldsOfResourceFilter)
+		}
+	}
+}
+
+var fieldsOfResourceSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+
+func (v *ResourceSearchQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "sort":
+			if r.optional(&seen, 1) {
+				v.Sort = r.sort([]string{"resourceKey", "resourceName", "resourceId", "version", "versionTag", "deploymentKey", "tenantId"})
+			}
+		case "filter":
+			if r.optional(&seen, 2) {
+				v.Filter = new(ResourceFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfResourceSearchQuery)
+		}
+	}
+}
+
+var fieldsOfRestoreRequest = fieldTable{names: []string{"from", "to", "backupIds"}, required: 0x0, closed: false}
+
+func (v *RestoreRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "from":
+			if r.nullable(&seen, 0, &v.From.state) {
+				v.From = Some(r.time())
+			}
+		case "to":
+			if r.nullable(&seen, 1, &v.To.state) {
+				v.To = Some(r.time())
+			}
+		case "backupIds":
+			if r.optional(&seen, 2) {
+				v.BackupIDs = readList(r, nil, func(r *reader) int64 { return r.integer(math.MinInt64, math.MaxInt64) })
+			}
+		default:
+			r.skipUnknown(&fieldsOfRestoreRequest)
+		}
+	}
+}
+
+var fieldsOfResumeProcessInstanceRequest = fieldTable{names: []string{"operationReference"}, required: 0x0, closed: true}
+
+func (v *ResumeProcessInstanceRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "operationReference":
+			if r.optional(&seen, 0) {
+				v.OperationReference = Some(r.integer(1, math.MaxInt64))
+			}
+		default:
+			r.skipUnknown(&fieldsOfResumeProcessInstanceRequest)
 		}
 	}
 }
@@ -3835,7 +5136,7 @@ func (v *RoleCreateRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "roleId":
 			if r.required(&seen, 0) {
-				v.RoleID = r.string(nil)
+				v.RoleID = r.string(&stringRule7)
 			}
 		case "name":
 			if r.required(&seen, 1) {
@@ -3852,7 +5153,7 @@ func (v *RoleCreateRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfRoleCreateRequest, seen)
 }
 
-var fieldsOfRoleFilter = fieldTable{names: []string{"roleId", "name"}, required: 0x0, closed: true}
+var fieldsOfRoleFilter = fieldTable{names: []string{"roleId", "name", "$or"}, required: 0x0, closed: true}
 
 func (v *RoleFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -3863,14 +5164,41 @@ func (v *RoleFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "roleId":
 			if r.optional(&seen, 0) {
-				v.RoleID = Some(r.string(nil))
+				v.RoleID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "name":
 			if r.optional(&seen, 1) {
-				v.Name = Some(r.string(nil))
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "$or":
+			if r.optional(&seen, 2) {
+				v.Or = readList(r, nil, readObject[RoleFilterFields])
 			}
 		default:
 			r.skipUnknown(&fieldsOfRoleFilter)
+		}
+	}
+}
+
+var fieldsOfRoleFilterFields = fieldTable{names: []string{"roleId", "name"}, required: 0x0, closed: true}
+
+func (v *RoleFilterFields) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "roleId":
+			if r.optional(&seen, 0) {
+				v.RoleID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "name":
+			if r.optional(&seen, 1) {
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfRoleFilterFields)
 		}
 	}
 }
@@ -3976,6 +5304,40 @@ func (v *RoleUserSearchQueryRequest) decode(r *reader) {
 	}
 }
 
+var fieldsOfSecretListRequest = fieldTable{names: []string{}, required: 0x0, closed: true}
+
+func (v *SecretListRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	for r.nextField() {
+		switch string(r.name) {
+		default:
+			r.skipUnknown(&fieldsOfSecretListRequest)
+		}
+	}
+}
+
+var fieldsOfSecretResolveRequest = fieldTable{names: []string{"references"}, required: 0x1, closed: false}
+
+func (v *SecretResolveRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "references":
+			if r.required(&seen, 0) {
+				v.References = readList(r, &listRule12, func(r *reader) string { return r.string(&stringRule13) })
+			}
+		default:
+			r.skipUnknown(&fieldsOfSecretResolveRequest)
+		}
+	}
+	r.checkRequired(&fieldsOfSecretResolveRequest, seen)
+}
+
 var fieldsOfSetVariableRequest = fieldTable{names: []string{"variables", "local", "operationReference"}, required: 0x1, closed: true}
 
 func (v *SetVariableRequest) decode(r *reader) {
@@ -4023,7 +5385,7 @@ func (v *SignalBroadcastRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		default:
 			r.skipUnknown(&fieldsOfSignalBroadcastRequest)
@@ -4070,6 +5432,64 @@ func (v *SourceElementInstruction) decode(r *reader) {
 	r.checkVariant("sourceType", v.SourceType.Value(), "byId", "byKey")
 }
 
+var fieldsOfSuspendProcessInstanceRequest = fieldTable{names: []string{"operationReference"}, required: 0x0, closed: true}
+
+func (v *SuspendProcessInstanceRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "operationReference":
+			if r.optional(&seen, 0) {
+				v.OperationReference = Some(r.integer(1, math.MaxInt64))
+			}
+		default:
+			r.skipUnknown(&fieldsOfSuspendProcessInstanceRequest)
+		}
+	}
+}
+
+var fieldsOfTakeHistoryBackupRequest = fieldTable{names: []string{"backupId"}, required: 0x1, closed: false}
+
+func (v *TakeHistoryBackupRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "backupId":
+			if r.required(&seen, 0) {
+				v.BackupID = r.integer(1, math.MaxInt64)
+			}
+		default:
+			r.skipUnknown(&fieldsOfTakeHistoryBackupRequest)
+		}
+	}
+	r.checkRequired(&fieldsOfTakeHistoryBackupRequest, seen)
+}
+
+var fieldsOfTakeRuntimeBackupRequest = fieldTable{names: []string{"backupId"}, required: 0x0, closed: false}
+
+func (v *TakeRuntimeBackupRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "backupId":
+			if r.nullable(&seen, 0, &v.BackupID.state) {
+				v.BackupID = Some(r.integer(1, math.MaxInt64))
+			}
+		default:
+			r.skipUnknown(&fieldsOfTakeRuntimeBackupRequest)
+		}
+	}
+}
+
 var fieldsOfTenantClientSearchQueryRequest = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: true}
 
 func (v *TenantClientSearchQueryRequest) decode(r *reader) {
@@ -4105,7 +5525,7 @@ func (v *TenantCreateRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "tenantId":
 			if r.required(&seen, 0) {
-				v.TenantID = r.string(&stringRule3)
+				v.TenantID = r.string(&stringRule7)
 			}
 		case "name":
 			if r.required(&seen, 1) {
@@ -4133,7 +5553,7 @@ func (v *TenantFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "tenantId":
 			if r.optional(&seen, 0) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "name":
 			if r.optional(&seen, 1) {
@@ -4246,7 +5666,7 @@ func (v *TenantUserSearchQueryRequest) decode(r *reader) {
 	}
 }
 
-var fieldsOfUpdateClusterVariableRequest = fieldTable{names: []string{"value"}, required: 0x1, closed: false}
+var fieldsOfUpdateClusterVariableRequest = fieldTable{names: []string{"value", "metadata"}, required: 0x1, closed: false}
 
 func (v *UpdateClusterVariableRequest) decode(r *reader) {
 	if !r.openObject() {
@@ -4258,6 +5678,10 @@ func (v *UpdateClusterVariableRequest) decode(r *reader) {
 		case "value":
 			if r.required(&seen, 0) {
 				v.Value = r.raw()
+			}
+		case "metadata":
+			if r.optional(&seen, 1) {
+				v.Metadata = readMap(r, &listRule9, func(r *reader) JSON { return r.stringOrNumber() })
 			}
 		default:
 			r.skipUnknown(&fieldsOfUpdateClusterVariableRequest)
@@ -4304,7 +5728,7 @@ func (v *UpdateGlobalTaskListenerRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfUpdateGlobalTaskListenerRequest, seen)
 }
 
-var fieldsOfUserFilter = fieldTable{names: []string{"username", "name", "email"}, required: 0x0, closed: true}
+var fieldsOfUserFilter = fieldTable{names: []string{"username", "name", "email", "$or"}, required: 0x0, closed: true}
 
 func (v *UserFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -4325,8 +5749,39 @@ func (v *UserFilter) decode(r *reader) {
 			if r.optional(&seen, 2) {
 				v.Email = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
+		case "$or":
+			if r.optional(&seen, 3) {
+				v.Or = readList(r, nil, readObject[UserFilterFields])
+			}
 		default:
 			r.skipUnknown(&fieldsOfUserFilter)
+		}
+	}
+}
+
+var fieldsOfUserFilterFields = fieldTable{names: []string{"username", "name", "email"}, required: 0x0, closed: true}
+
+func (v *UserFilterFields) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "username":
+			if r.optional(&seen, 0) {
+				v.Username = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "name":
+			if r.optional(&seen, 1) {
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "email":
+			if r.optional(&seen, 2) {
+				v.Email = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfUserFilterFields)
 		}
 	}
 }
@@ -4346,7 +5801,7 @@ func (v *UserRequest) decode(r *reader) {
 			}
 		case "username":
 			if r.required(&seen, 1) {
-				v.Username = r.string(nil)
+				v.Username = r.string(&stringRule7)
 			}
 		case "name":
 			if r.optional(&seen, 2) {
@@ -4472,7 +5927,7 @@ func (v *UserTaskAuditLogSearchQueryRequest) decode(r *reader) {
 			}
 		case "sort":
 			if r.optional(&seen, 1) {
-				v.Sort = r.sort([]string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "result", "tenantId", "timestamp", "userTaskKey"})
+				v.Sort = r.sort([]string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "inboundChannelType", "inboundChannelToolName", "result", "tenantId", "timestamp", "userTaskKey"})
 			}
 		case "filter":
 			if r.optional(&seen, 2) {
@@ -4537,7 +5992,7 @@ func (v *UserTaskEffectiveVariableSearchQueryRequest) decode(r *reader) {
 	}
 }
 
-var fieldsOfUserTaskFilter = fieldTable{names: []string{"state", "assignee", "priority", "elementId", "name", "candidateGroup", "candidateUser", "tenantId", "processDefinitionId", "creationDate", "completionDate", "followUpDate", "dueDate", "processInstanceVariables", "localVariables", "userTaskKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "tags"}, required: 0x0, closed: true}
+var fieldsOfUserTaskFilter = fieldTable{names: []string{"state", "assignee", "businessId", "priority", "elementId", "name", "candidateGroup", "candidateUser", "tenantId", "processDefinitionId", "creationDate", "completionDate", "followUpDate", "dueDate", "processInstanceVariables", "localVariables", "userTaskKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "tags", "$or"}, required: 0x0, closed: true}
 
 func (v *UserTaskFilter) decode(r *reader) {
 	if !r.openObject() {
@@ -4554,80 +6009,188 @@ func (v *UserTaskFilter) decode(r *reader) {
 			if r.optional(&seen, 1) {
 				v.Assignee = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
-		case "priority":
+		case "businessId":
 			if r.optional(&seen, 2) {
+				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "priority":
+			if r.optional(&seen, 3) {
 				v.Priority = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
 			}
 		case "elementId":
-			if r.optional(&seen, 3) {
+			if r.optional(&seen, 4) {
 				v.ElementID = Some(r.string(nil))
 			}
 		case "name":
-			if r.optional(&seen, 4) {
+			if r.optional(&seen, 5) {
 				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "candidateGroup":
-			if r.optional(&seen, 5) {
+			if r.optional(&seen, 6) {
 				v.CandidateGroup = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "candidateUser":
-			if r.optional(&seen, 6) {
+			if r.optional(&seen, 7) {
 				v.CandidateUser = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "tenantId":
-			if r.optional(&seen, 7) {
+			if r.optional(&seen, 8) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		case "processDefinitionId":
-			if r.optional(&seen, 8) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule4))
+			if r.optional(&seen, 9) {
+				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule1) })
 			}
 		case "creationDate":
-			if r.optional(&seen, 9) {
+			if r.optional(&seen, 10) {
 				v.CreationDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
 			}
 		case "completionDate":
-			if r.optional(&seen, 10) {
+			if r.optional(&seen, 11) {
 				v.CompletionDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
 			}
 		case "followUpDate":
-			if r.optional(&seen, 11) {
+			if r.optional(&seen, 12) {
 				v.FollowUpDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
 			}
 		case "dueDate":
-			if r.optional(&seen, 12) {
+			if r.optional(&seen, 13) {
 				v.DueDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
 			}
 		case "processInstanceVariables":
-			if r.optional(&seen, 13) {
+			if r.optional(&seen, 14) {
 				v.ProcessInstanceVariables = readList(r, nil, readObject[VariableValueFilterProperty])
 			}
 		case "localVariables":
-			if r.optional(&seen, 14) {
+			if r.optional(&seen, 15) {
 				v.LocalVariables = readList(r, nil, readObject[VariableValueFilterProperty])
 			}
 		case "userTaskKey":
-			if r.optional(&seen, 15) {
+			if r.optional(&seen, 16) {
 				v.UserTaskKey = Some(UserTaskKey(r.key()))
 			}
 		case "processDefinitionKey":
-			if r.optional(&seen, 16) {
-				v.ProcessDefinitionKey = Some(ProcessDefinitionKey(r.key()))
+			if r.optional(&seen, 17) {
+				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
 			}
 		case "processInstanceKey":
-			if r.optional(&seen, 17) {
-				v.ProcessInstanceKey = Some(ProcessInstanceKey(r.key()))
+			if r.optional(&seen, 18) {
+				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		case "elementInstanceKey":
-			if r.optional(&seen, 18) {
+			if r.optional(&seen, 19) {
 				v.ElementInstanceKey = Some(ElementInstanceKey(r.key()))
 			}
 		case "tags":
-			if r.optional(&seen, 19) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
+			if r.optional(&seen, 20) {
+				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+			}
+		case "$or":
+			if r.optional(&seen, 21) {
+				v.Or = readList(r, nil, readObject[UserTaskFilterFields])
 			}
 		default:
 			r.skipUnknown(&fieldsOfUserTaskFilter)
+		}
+	}
+	checkUnique(r, v.Tags, "tags")
+}
+
+var fieldsOfUserTaskFilterFields = fieldTable{names: []string{"state", "assignee", "businessId", "priority", "elementId", "name", "candidateGroup", "candidateUser", "tenantId", "processDefinitionId", "creationDate", "completionDate", "followUpDate", "dueDate", "processInstanceVariables", "localVariables", "userTaskKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "tags"}, required: 0x0, closed: true}
+
+func (v *UserTaskFilterFields) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "state":
+			if r.optional(&seen, 0) {
+				v.State = readFilter(r, basicOps|likeOp, func(r *reader) UserTaskState { return UserTaskState(r.enum(valuesOfUserTaskState)) })
+			}
+		case "assignee":
+			if r.optional(&seen, 1) {
+				v.Assignee = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "businessId":
+			if r.optional(&seen, 2) {
+				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "priority":
+			if r.optional(&seen, 3) {
+				v.Priority = readFilter(r, basicOps|ordinalOps, func(r *reader) int32 { return r.int32(math.MinInt32, math.MaxInt32) })
+			}
+		case "elementId":
+			if r.optional(&seen, 4) {
+				v.ElementID = Some(r.string(nil))
+			}
+		case "name":
+			if r.optional(&seen, 5) {
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "candidateGroup":
+			if r.optional(&seen, 6) {
+				v.CandidateGroup = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "candidateUser":
+			if r.optional(&seen, 7) {
+				v.CandidateUser = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "tenantId":
+			if r.optional(&seen, 8) {
+				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "processDefinitionId":
+			if r.optional(&seen, 9) {
+				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule1) })
+			}
+		case "creationDate":
+			if r.optional(&seen, 10) {
+				v.CreationDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "completionDate":
+			if r.optional(&seen, 11) {
+				v.CompletionDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "followUpDate":
+			if r.optional(&seen, 12) {
+				v.FollowUpDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "dueDate":
+			if r.optional(&seen, 13) {
+				v.DueDate = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
+			}
+		case "processInstanceVariables":
+			if r.optional(&seen, 14) {
+				v.ProcessInstanceVariables = readList(r, nil, readObject[VariableValueFilterProperty])
+			}
+		case "localVariables":
+			if r.optional(&seen, 15) {
+				v.LocalVariables = readList(r, nil, readObject[VariableValueFilterProperty])
+			}
+		case "userTaskKey":
+			if r.optional(&seen, 16) {
+				v.UserTaskKey = Some(UserTaskKey(r.key()))
+			}
+		case "processDefinitionKey":
+			if r.optional(&seen, 17) {
+				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
+			}
+		case "processInstanceKey":
+			if r.optional(&seen, 18) {
+				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
+			}
+		case "elementInstanceKey":
+			if r.optional(&seen, 19) {
+				v.ElementInstanceKey = Some(ElementInstanceKey(r.key()))
+			}
+		case "tags":
+			if r.optional(&seen, 20) {
+				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+			}
+		default:
+			r.skipUnknown(&fieldsOfUserTaskFilterFields)
 		}
 	}
 	checkUnique(r, v.Tags, "tags")
@@ -4649,7 +6212,7 @@ func (v *UserTaskSearchQuery) decode(r *reader) {
 			}
 		case "sort":
 			if r.optional(&seen, 1) {
-				v.Sort = r.sort([]string{"creationDate", "completionDate", "followUpDate", "dueDate", "priority", "name"})
+				v.Sort = r.sort([]string{"creationDate", "completionDate", "followUpDate", "dueDate", "priority", "name", "businessId"})
 			}
 		case "filter":
 			if r.optional(&seen, 2) {
@@ -4780,7 +6343,7 @@ func (v *VariableFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&stringRule3))
+				v.TenantID = Some(r.string(&stringRule7))
 			}
 		case "isTruncated":
 			if r.optional(&seen, 3) {

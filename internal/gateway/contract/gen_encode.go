@@ -24,6 +24,8 @@ func (v *ActivatedJobResult) AppendJSON(b []byte) []byte {
 	b = appendJSONObject(b, v.Variables)
 	b = append(b, `,"tenantId":`...)
 	b = appendString(b, v.TenantID)
+	b = append(b, `,"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
 	b = append(b, `,"jobKey":`...)
 	b = appendKey(b, v.JobKey)
 	b = append(b, `,"processInstanceKey":`...)
@@ -48,12 +50,279 @@ func (v *ActivatedJobResult) AppendJSON(b []byte) []byte {
 	b = appendOpt(b, v.RootProcessInstanceKey, appendKey)
 	b = append(b, `,"businessId":`...)
 	b = appendOpt(b, v.BusinessID, appendString)
-	b = append(b, `,"jobLeaseToken":`...)
-	b = appendOpt(b, v.JobLeaseToken, appendString)
-	b = append(b, `,"physicalTenantId":`...)
-	b = appendString(b, v.PhysicalTenantID)
 	b = append(b, `,"priority":`...)
 	b = appendInt(b, v.Priority)
+	b = append(b, `,"jobLeaseToken":`...)
+	b = appendOpt(b, v.JobLeaseToken, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentDefinitionResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"agentDefinitionKey":`...)
+	b = appendKey(b, v.AgentDefinitionKey)
+	b = append(b, `,"agentType":`...)
+	b = appendString(b, v.AgentType)
+	b = append(b, `,"name":`...)
+	b = appendString(b, v.Name)
+	b = append(b, `,"elementId":`...)
+	b = appendString(b, v.ElementID)
+	b = append(b, `,"processDefinitionId":`...)
+	b = appendString(b, v.ProcessDefinitionID)
+	b = append(b, `,"processDefinitionKey":`...)
+	b = appendKey(b, v.ProcessDefinitionKey)
+	b = append(b, `,"processDefinitionVersion":`...)
+	b = appendInt(b, v.ProcessDefinitionVersion)
+	b = append(b, `,"processDefinitionVersionTag":`...)
+	b = appendOpt(b, v.ProcessDefinitionVersionTag, appendString)
+	b = append(b, `,"tenantId":`...)
+	b = appendString(b, v.TenantID)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentDefinitionSearchQueryResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceCreatedHistoryItem) AppendJSON(b []byte) []byte {
+	b = append(b, `{"historyItemId":`...)
+	b = appendString(b, v.HistoryItemID)
+	b = append(b, `,"historyItemKey":`...)
+	b = appendKey(b, v.HistoryItemKey)
+	b = append(b, `,"isDuplicate":`...)
+	b = appendBool(b, v.IsDuplicate)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceCreationResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"agentInstanceKey":`...)
+	b = appendKey(b, v.AgentInstanceKey)
+	b = append(b, `,"createdHistory":`...)
+	b = appendObjects(b, v.CreatedHistory)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceDefinitionResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"model":`...)
+	b = appendString(b, v.Model)
+	b = append(b, `,"provider":`...)
+	b = appendString(b, v.Provider)
+	b = append(b, `,"systemPrompt":`...)
+	b = appendObjects(b, v.SystemPrompt)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceHistoryItemMetrics) AppendJSON(b []byte) []byte {
+	b = append(b, `{"inputTokens":`...)
+	b = appendOpt(b, v.InputTokens, appendInt)
+	b = append(b, `,"outputTokens":`...)
+	b = appendOpt(b, v.OutputTokens, appendInt)
+	b = append(b, `,"durationMs":`...)
+	b = appendOpt(b, v.DurationMs, appendInt)
+	b = append(b, `,"reasoningTokenCount":`...)
+	b = appendOpt(b, v.ReasoningTokenCount, appendInt)
+	b = append(b, `,"cacheCreationTokenCount":`...)
+	b = appendOpt(b, v.CacheCreationTokenCount, appendInt)
+	b = append(b, `,"cacheReadTokenCount":`...)
+	b = appendOpt(b, v.CacheReadTokenCount, appendInt)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceHistoryItemResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"historyItemKey":`...)
+	b = appendKey(b, v.HistoryItemKey)
+	b = append(b, `,"historyItemId":`...)
+	b = appendString(b, v.HistoryItemID)
+	b = append(b, `,"agentInstanceKey":`...)
+	b = appendKey(b, v.AgentInstanceKey)
+	b = append(b, `,"elementInstanceKey":`...)
+	b = appendKey(b, v.ElementInstanceKey)
+	b = append(b, `,"jobKey":`...)
+	b = appendKey(b, v.JobKey)
+	b = append(b, `,"jobLeaseToken":`...)
+	b = appendString(b, v.JobLeaseToken)
+	b = append(b, `,"loopIteration":`...)
+	b = appendInt(b, v.LoopIteration)
+	b = append(b, `,"role":`...)
+	b = appendString(b, v.Role)
+	b = append(b, `,"content":`...)
+	b = appendObjects(b, v.Content)
+	b = append(b, `,"toolCalls":`...)
+	b = appendObjects(b, v.ToolCalls)
+	b = append(b, `,"metrics":`...)
+	if v.Metrics == nil {
+		b = appendNull(b)
+	} else {
+		b = v.Metrics.AppendJSON(b)
+	}
+	b = append(b, `,"commitStatus":`...)
+	b = appendString(b, v.CommitStatus)
+	b = append(b, `,"producedAt":`...)
+	b = appendTime(b, v.ProducedAt)
+	b = append(b, `,"tools":`...)
+	b = appendObjects(b, v.Tools)
+	b = append(b, `,"model":`...)
+	b = appendOpt(b, v.Model, appendString)
+	b = append(b, `,"provider":`...)
+	b = appendOpt(b, v.Provider, appendString)
+	b = append(b, `,"limits":`...)
+	b = v.Limits.AppendJSON(b)
+	b = append(b, `,"systemPrompt":`...)
+	b = appendObjects(b, v.SystemPrompt)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceHistorySearchQueryResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceLimits) AppendJSON(b []byte) []byte {
+	b = append(b, `{"maxModelCalls":`...)
+	b = appendInt(b, v.MaxModelCalls)
+	b = append(b, `,"maxToolCalls":`...)
+	b = appendInt(b, v.MaxToolCalls)
+	b = append(b, `,"maxTokens":`...)
+	b = appendInt(b, v.MaxTokens)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceMessageContent) AppendJSON(b []byte) []byte {
+	b = append(b, '{')
+	if v.ContentType.IsSet() {
+		b = appendName(b, "contentType")
+		b = appendOpt(b, v.ContentType, appendString)
+	}
+	if v.Text.IsSet() {
+		b = appendName(b, "text")
+		b = appendOpt(b, v.Text, appendString)
+	}
+	if v.DocumentReference != nil {
+		b = appendName(b, "documentReference")
+		b = v.DocumentReference.AppendJSON(b)
+	}
+	if v.Object != nil {
+		b = appendName(b, "object")
+		b = appendJSON(b, v.Object)
+	}
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceMetrics) AppendJSON(b []byte) []byte {
+	b = append(b, `{"inputTokens":`...)
+	b = appendInt(b, v.InputTokens)
+	b = append(b, `,"outputTokens":`...)
+	b = appendInt(b, v.OutputTokens)
+	b = append(b, `,"modelCalls":`...)
+	b = appendInt(b, v.ModelCalls)
+	b = append(b, `,"toolCalls":`...)
+	b = appendInt(b, v.ToolCalls)
+	b = append(b, `,"reasoningTokenCount":`...)
+	b = appendInt(b, v.ReasoningTokenCount)
+	b = append(b, `,"cacheCreationTokenCount":`...)
+	b = appendInt(b, v.CacheCreationTokenCount)
+	b = append(b, `,"cacheReadTokenCount":`...)
+	b = appendInt(b, v.CacheReadTokenCount)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"agentInstanceKey":`...)
+	b = appendKey(b, v.AgentInstanceKey)
+	b = append(b, `,"agentDefinitionKey":`...)
+	b = appendKey(b, v.AgentDefinitionKey)
+	b = append(b, `,"status":`...)
+	b = appendString(b, v.Status)
+	b = append(b, `,"definition":`...)
+	b = v.Definition.AppendJSON(b)
+	b = append(b, `,"metrics":`...)
+	b = v.Metrics.AppendJSON(b)
+	b = append(b, `,"limits":`...)
+	b = v.Limits.AppendJSON(b)
+	b = append(b, `,"tools":`...)
+	b = appendObjects(b, v.Tools)
+	b = append(b, `,"elementId":`...)
+	b = appendString(b, v.ElementID)
+	b = append(b, `,"processInstanceKey":`...)
+	b = appendKey(b, v.ProcessInstanceKey)
+	b = append(b, `,"rootProcessInstanceKey":`...)
+	b = appendKey(b, v.RootProcessInstanceKey)
+	b = append(b, `,"processDefinitionKey":`...)
+	b = appendKey(b, v.ProcessDefinitionKey)
+	b = append(b, `,"processDefinitionId":`...)
+	b = appendString(b, v.ProcessDefinitionID)
+	b = append(b, `,"processDefinitionVersion":`...)
+	b = appendInt(b, v.ProcessDefinitionVersion)
+	b = append(b, `,"processDefinitionVersionTag":`...)
+	b = appendOpt(b, v.ProcessDefinitionVersionTag, appendString)
+	b = append(b, `,"tenantId":`...)
+	b = appendString(b, v.TenantID)
+	b = append(b, `,"creationDate":`...)
+	b = appendTime(b, v.CreationDate)
+	b = append(b, `,"lastUpdatedDate":`...)
+	b = appendTime(b, v.LastUpdatedDate)
+	b = append(b, `,"completionDate":`...)
+	b = appendOpt(b, v.CompletionDate, appendTime)
+	b = append(b, `,"elementInstanceKeys":`...)
+	b = appendList(b, v.ElementInstanceKeys, appendKey)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceSearchQueryResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceToolCall) AppendJSON(b []byte) []byte {
+	b = append(b, `{"toolCallId":`...)
+	b = appendString(b, v.ToolCallID)
+	b = append(b, `,"toolName":`...)
+	b = appendString(b, v.ToolName)
+	b = append(b, `,"elementId":`...)
+	b = appendOpt(b, v.ElementID, appendString)
+	b = append(b, `,"arguments":`...)
+	b = appendJSON(b, v.Arguments)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentInstanceUpdateResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"createdHistory":`...)
+	b = appendObjects(b, v.CreatedHistory)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *AgentTool) AppendJSON(b []byte) []byte {
+	b = append(b, `{"name":`...)
+	b = appendString(b, v.Name)
+	b = append(b, `,"description":`...)
+	b = appendOpt(b, v.Description, appendString)
+	b = append(b, `,"elementId":`...)
+	b = appendOpt(b, v.ElementID, appendString)
 	return append(b, '}')
 }
 
@@ -121,10 +390,10 @@ func (v *AuditLogResult) AppendJSON(b []byte) []byte {
 	b = appendOpt(b, v.RelatedEntityType, appendString)
 	b = append(b, `,"entityDescription":`...)
 	b = appendOpt(b, v.EntityDescription, appendString)
-	b = append(b, `,"inboundChannelToolName":`...)
-	b = appendOpt(b, v.InboundChannelToolName, appendString)
 	b = append(b, `,"inboundChannelType":`...)
 	b = appendOpt(b, v.InboundChannelType, appendString)
+	b = append(b, `,"inboundChannelToolName":`...)
+	b = appendOpt(b, v.InboundChannelToolName, appendString)
 	return append(b, '}')
 }
 
@@ -178,6 +447,19 @@ func (v *AuthorizationSearchResult) AppendJSON(b []byte) []byte {
 	b = v.Page.AppendJSON(b)
 	b = append(b, `,"items":`...)
 	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *BackupInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"backupId":`...)
+	b = appendInt(b, v.BackupID)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
+	b = append(b, `,"failureReason":`...)
+	b = appendOpt(b, v.FailureReason, appendString)
+	b = append(b, `,"details":`...)
+	b = appendObjects(b, v.Details)
 	return append(b, '}')
 }
 
@@ -271,6 +553,8 @@ func (v *BatchOperationSearchQueryResult) AppendJSON(b []byte) []byte {
 func (v *BrokerInfo) AppendJSON(b []byte) []byte {
 	b = append(b, `{"nodeId":`...)
 	b = appendInt(b, v.NodeID)
+	b = append(b, `,"brokerId":`...)
+	b = appendString(b, v.BrokerID)
 	b = append(b, `,"host":`...)
 	b = appendString(b, v.Host)
 	b = append(b, `,"port":`...)
@@ -279,8 +563,6 @@ func (v *BrokerInfo) AppendJSON(b []byte) []byte {
 	b = appendObjects(b, v.Partitions)
 	b = append(b, `,"version":`...)
 	b = appendString(b, v.Version)
-	b = append(b, `,"brokerId":`...)
-	b = appendString(b, v.BrokerID)
 	return append(b, '}')
 }
 
@@ -317,6 +599,333 @@ func (v *CloudConfigurationResponse) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *ClusterBalanceResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"state":`...)
+	b = appendString(b, v.State)
+	b = append(b, `,"partitions":`...)
+	b = appendObjects(b, v.Partitions)
+	b = append(b, `,"runningRebalance":`...)
+	if v.RunningRebalance == nil {
+		b = appendNull(b)
+	} else {
+		b = v.RunningRebalance.AppendJSON(b)
+	}
+	b = append(b, `,"lastCompletedRebalance":`...)
+	if v.LastCompletedRebalance == nil {
+		b = appendNull(b)
+	} else {
+		b = v.LastCompletedRebalance.AppendJSON(b)
+	}
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterBrokerInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"brokerId":`...)
+	b = appendString(b, v.BrokerID)
+	b = append(b, `,"host":`...)
+	b = appendString(b, v.Host)
+	b = append(b, `,"port":`...)
+	b = appendInt(b, v.Port)
+	b = append(b, `,"version":`...)
+	b = appendString(b, v.Version)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterCompletedRebalance) AppendJSON(b []byte) []byte {
+	b = append(b, `{"rebalanceId":`...)
+	b = appendInt(b, v.RebalanceID)
+	b = append(b, `,"partitions":`...)
+	b = appendObjects(b, v.Partitions)
+	b = append(b, `,"startedAt":`...)
+	b = appendTime(b, v.StartedAt)
+	b = append(b, `,"finishedAt":`...)
+	b = appendTime(b, v.FinishedAt)
+	b = append(b, `,"result":`...)
+	b = appendString(b, v.Result)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterHistoryBackupInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"backupId":`...)
+	b = appendInt(b, v.BackupID)
+	b = append(b, `,"physicalTenants":`...)
+	b = appendObjects(b, v.PhysicalTenants)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterHistoryBackupTakeResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"scheduledSnapshots":`...)
+	b = appendList(b, v.ScheduledSnapshots, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterHistoryBackupTenantInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
+	b = append(b, `,"failureReason":`...)
+	b = appendOpt(b, v.FailureReason, appendString)
+	b = append(b, `,"details":`...)
+	b = appendObjects(b, v.Details)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterModeChangeOperation) AppendJSON(b []byte) []byte {
+	b = append(b, `{"operation":`...)
+	b = appendString(b, v.Operation)
+	b = append(b, `,"mode":`...)
+	b = appendOpt(b, v.Mode, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterModeChangePlannedChange) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenantId":`...)
+	b = appendOpt(b, v.PhysicalTenantID, appendString)
+	b = append(b, `,"operations":`...)
+	b = appendObjects(b, v.Operations)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterModeChangeResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"changeId":`...)
+	b = appendString(b, v.ChangeID)
+	b = append(b, `,"plannedChanges":`...)
+	b = appendObjects(b, v.PlannedChanges)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRebalanceOperationPartition) AppendJSON(b []byte) []byte {
+	b = append(b, `{"partitionId":`...)
+	b = appendInt(b, v.PartitionID)
+	b = append(b, `,"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"currentLeader":`...)
+	b = appendOpt(b, v.CurrentLeader, appendString)
+	b = append(b, `,"desiredLeader":`...)
+	b = appendString(b, v.DesiredLeader)
+	b = append(b, `,"progress":`...)
+	b = appendString(b, v.Progress)
+	b = append(b, `,"result":`...)
+	b = appendOpt(b, v.Result, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRebalancePartition) AppendJSON(b []byte) []byte {
+	b = append(b, `{"partitionId":`...)
+	b = appendInt(b, v.PartitionID)
+	b = append(b, `,"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"currentLeader":`...)
+	b = appendOpt(b, v.CurrentLeader, appendString)
+	b = append(b, `,"desiredLeader":`...)
+	b = appendString(b, v.DesiredLeader)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRestoreAwaitModeChangeOperation) AppendJSON(b []byte) []byte {
+	b = append(b, `{"operation":`...)
+	b = appendString(b, v.Operation)
+	b = append(b, `,"brokerId":`...)
+	b = appendString(b, v.BrokerID)
+	b = append(b, `,"mode":`...)
+	b = appendString(b, v.Mode)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRestoreBrokerOperation) AppendJSON(b []byte) []byte {
+	b = append(b, `{"operation":`...)
+	b = appendString(b, v.Operation)
+	b = append(b, `,"brokerId":`...)
+	b = appendString(b, v.BrokerID)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRestoreModeChangeOperation) AppendJSON(b []byte) []byte {
+	b = append(b, `{"operation":`...)
+	b = appendString(b, v.Operation)
+	b = append(b, `,"brokerId":`...)
+	b = appendString(b, v.BrokerID)
+	b = append(b, `,"mode":`...)
+	b = appendString(b, v.Mode)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRestorePartitionOperation) AppendJSON(b []byte) []byte {
+	b = append(b, `{"operation":`...)
+	b = appendString(b, v.Operation)
+	b = append(b, `,"brokerId":`...)
+	b = appendString(b, v.BrokerID)
+	b = append(b, `,"partitionId":`...)
+	b = appendInt(b, v.PartitionID)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRestorePartitionRestoreOperation) AppendJSON(b []byte) []byte {
+	b = append(b, `{"operation":`...)
+	b = appendString(b, v.Operation)
+	b = append(b, `,"brokerId":`...)
+	b = appendString(b, v.BrokerID)
+	b = append(b, `,"partitionId":`...)
+	b = appendInt(b, v.PartitionID)
+	b = append(b, `,"backupIds":`...)
+	b = appendList(b, v.BackupIDs, appendInt)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRestorePlannedChange) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenantId":`...)
+	b = appendOpt(b, v.PhysicalTenantID, appendString)
+	b = append(b, `,"operations":`...)
+	b = appendObjects(b, v.Operations)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRestoreResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"changeId":`...)
+	b = appendString(b, v.ChangeID)
+	b = append(b, `,"plannedChanges":`...)
+	b = appendObjects(b, v.PlannedChanges)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRunningRebalance) AppendJSON(b []byte) []byte {
+	b = append(b, `{"rebalanceId":`...)
+	b = appendInt(b, v.RebalanceID)
+	b = append(b, `,"partitions":`...)
+	b = appendObjects(b, v.Partitions)
+	b = append(b, `,"startedAt":`...)
+	b = appendTime(b, v.StartedAt)
+	b = append(b, `,"dryRun":`...)
+	b = appendBool(b, v.DryRun)
+	b = append(b, `,"cancelRequested":`...)
+	b = appendBool(b, v.CancelRequested)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRuntimeBackupInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"backupId":`...)
+	b = appendInt(b, v.BackupID)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
+	b = append(b, `,"failureReason":`...)
+	b = appendOpt(b, v.FailureReason, appendString)
+	b = append(b, `,"physicalTenants":`...)
+	b = appendObjects(b, v.PhysicalTenants)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRuntimeBackupState) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenants":`...)
+	b = appendObjects(b, v.PhysicalTenants)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRuntimeBackupTakeResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"backupId":`...)
+	b = appendOpt(b, v.BackupID, appendInt)
+	b = append(b, `,"outcome":`...)
+	b = appendString(b, v.Outcome)
+	b = append(b, `,"reason":`...)
+	b = appendOpt(b, v.Reason, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRuntimeBackupTenantInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
+	b = append(b, `,"failureReason":`...)
+	b = appendOpt(b, v.FailureReason, appendString)
+	b = append(b, `,"details":`...)
+	b = appendObjects(b, v.Details)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterRuntimeBackupTenantState) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"state":`...)
+	b = v.State.AppendJSON(b)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterStatusResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"status":`...)
+	b = appendString(b, v.Status)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterTakeHistoryBackupResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"backupId":`...)
+	b = appendInt(b, v.BackupID)
+	b = append(b, `,"physicalTenants":`...)
+	b = appendObjects(b, v.PhysicalTenants)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterTakeRuntimeBackupResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenants":`...)
+	b = appendObjects(b, v.PhysicalTenants)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterTopologyResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"brokers":`...)
+	b = appendObjects(b, v.Brokers)
+	b = append(b, `,"clusterId":`...)
+	b = appendOpt(b, v.ClusterID, appendString)
+	b = append(b, `,"clusterSize":`...)
+	b = appendInt(b, v.ClusterSize)
+	b = append(b, `,"gatewayVersion":`...)
+	b = appendOpt(b, v.GatewayVersion, appendString)
+	b = append(b, `,"physicalTenants":`...)
+	b = appendObjects(b, v.PhysicalTenants)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ClusterUpgradeStatusResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"status":`...)
+	b = appendString(b, v.Status)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *ClusterVariableResult) AppendJSON(b []byte) []byte {
 	b = append(b, `{"name":`...)
 	b = appendString(b, v.Name)
@@ -324,10 +933,10 @@ func (v *ClusterVariableResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.Scope)
 	b = append(b, `,"tenantId":`...)
 	b = appendOpt(b, v.TenantID, appendString)
+	b = append(b, `,"metadata":`...)
+	b = appendMap(b, v.Metadata, appendJSON)
 	b = append(b, `,"kind":`...)
 	b = appendString(b, v.Kind)
-	b = append(b, `,"metadata":`...)
-	b = appendJSONObject(b, v.Metadata)
 	b = append(b, `,"value":`...)
 	b = appendString(b, v.Value)
 	return append(b, '}')
@@ -350,10 +959,10 @@ func (v *ClusterVariableSearchResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.Scope)
 	b = append(b, `,"tenantId":`...)
 	b = appendOpt(b, v.TenantID, appendString)
+	b = append(b, `,"metadata":`...)
+	b = appendMap(b, v.Metadata, appendJSON)
 	b = append(b, `,"kind":`...)
 	b = appendString(b, v.Kind)
-	b = append(b, `,"metadata":`...)
-	b = appendJSONObject(b, v.Metadata)
 	b = append(b, `,"value":`...)
 	b = appendString(b, v.Value)
 	b = append(b, `,"isTruncated":`...)
@@ -369,8 +978,21 @@ func (v *ComponentsConfigurationResponse) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *ConditionWaitStateDetails) AppendJSON(b []byte) []byte {
+	b = append(b, `{"waitStateType":`...)
+	b = appendString(b, v.WaitStateType)
+	b = append(b, `,"expression":`...)
+	b = appendString(b, v.Expression)
+	b = append(b, `,"events":`...)
+	b = appendList(b, v.Events, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *CorrelatedMessageSubscriptionResult) AppendJSON(b []byte) []byte {
-	b = append(b, `{"correlationKey":`...)
+	b = append(b, `{"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
+	b = append(b, `,"correlationKey":`...)
 	b = appendOpt(b, v.CorrelationKey, appendString)
 	b = append(b, `,"correlationTime":`...)
 	b = appendTime(b, v.CorrelationTime)
@@ -396,8 +1018,6 @@ func (v *CorrelatedMessageSubscriptionResult) AppendJSON(b []byte) []byte {
 	b = appendKey(b, v.SubscriptionKey)
 	b = append(b, `,"tenantId":`...)
 	b = appendString(b, v.TenantID)
-	b = append(b, `,"businessId":`...)
-	b = appendOpt(b, v.BusinessID, appendString)
 	return append(b, '}')
 }
 
@@ -465,7 +1085,9 @@ func (v *DecisionDefinitionSearchQueryResult) AppendJSON(b []byte) []byte {
 
 // AppendJSON appends the value as JSON.
 func (v *DecisionInstanceGetQueryResult) AppendJSON(b []byte) []byte {
-	b = append(b, `{"decisionDefinitionId":`...)
+	b = append(b, `{"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
+	b = append(b, `,"decisionDefinitionId":`...)
 	b = appendString(b, v.DecisionDefinitionID)
 	b = append(b, `,"decisionDefinitionKey":`...)
 	b = appendKey(b, v.DecisionDefinitionKey)
@@ -499,8 +1121,6 @@ func (v *DecisionInstanceGetQueryResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.State)
 	b = append(b, `,"tenantId":`...)
 	b = appendString(b, v.TenantID)
-	b = append(b, `,"businessId":`...)
-	b = appendOpt(b, v.BusinessID, appendString)
 	b = append(b, `,"evaluatedInputs":`...)
 	b = appendObjects(b, v.EvaluatedInputs)
 	b = append(b, `,"matchedRules":`...)
@@ -510,7 +1130,9 @@ func (v *DecisionInstanceGetQueryResult) AppendJSON(b []byte) []byte {
 
 // AppendJSON appends the value as JSON.
 func (v *DecisionInstanceResult) AppendJSON(b []byte) []byte {
-	b = append(b, `{"decisionDefinitionId":`...)
+	b = append(b, `{"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
+	b = append(b, `,"decisionDefinitionId":`...)
 	b = appendString(b, v.DecisionDefinitionID)
 	b = append(b, `,"decisionDefinitionKey":`...)
 	b = appendKey(b, v.DecisionDefinitionKey)
@@ -544,8 +1166,6 @@ func (v *DecisionInstanceResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.State)
 	b = append(b, `,"tenantId":`...)
 	b = appendString(b, v.TenantID)
-	b = append(b, `,"businessId":`...)
-	b = appendOpt(b, v.BusinessID, appendString)
 	return append(b, '}')
 }
 
@@ -841,6 +1461,36 @@ func (v *ElementInstanceSearchQueryResult) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *ElementInstanceWaitStateQueryResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ElementInstanceWaitStateResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"rootProcessInstanceKey":`...)
+	b = appendOpt(b, v.RootProcessInstanceKey, appendKey)
+	b = append(b, `,"processInstanceKey":`...)
+	b = appendKey(b, v.ProcessInstanceKey)
+	b = append(b, `,"elementInstanceKey":`...)
+	b = appendKey(b, v.ElementInstanceKey)
+	b = append(b, `,"elementId":`...)
+	b = appendString(b, v.ElementID)
+	b = append(b, `,"elementType":`...)
+	b = appendString(b, v.ElementType)
+	b = append(b, `,"tenantId":`...)
+	b = appendString(b, v.TenantID)
+	b = append(b, `,"bpmnProcessId":`...)
+	b = appendString(b, v.BPMNProcessID)
+	b = append(b, `,"details":`...)
+	b = v.Details.AppendJSON(b)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *EvaluateConditionalResult) AppendJSON(b []byte) []byte {
 	b = append(b, `{"conditionalEvaluationKey":`...)
 	b = appendKey(b, v.ConditionalEvaluationKey)
@@ -930,6 +1580,13 @@ func (v *EvaluatedDecisionResult) AppendJSON(b []byte) []byte {
 	b = appendKey(b, v.DecisionDefinitionKey)
 	b = append(b, `,"decisionEvaluationInstanceKey":`...)
 	b = appendString(b, v.DecisionEvaluationInstanceKey)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ExportingStatusResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"status":`...)
+	b = appendString(b, v.Status)
 	return append(b, '}')
 }
 
@@ -1066,6 +1723,32 @@ func (v *GroupUpdateResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.Name)
 	b = append(b, `,"description":`...)
 	b = appendOpt(b, v.Description, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *HistoryBackupInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"backupId":`...)
+	b = appendInt(b, v.BackupID)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
+	b = append(b, `,"failureReason":`...)
+	b = appendOpt(b, v.FailureReason, appendString)
+	b = append(b, `,"details":`...)
+	b = appendObjects(b, v.Details)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *HistoryBackupSnapshotInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"snapshotName":`...)
+	b = appendString(b, v.SnapshotName)
+	b = append(b, `,"state":`...)
+	b = appendOpt(b, v.State, appendString)
+	b = append(b, `,"startTime":`...)
+	b = appendOpt(b, v.StartTime, appendTime)
+	b = append(b, `,"failures":`...)
+	b = appendList(b, v.Failures, appendString)
 	return append(b, '}')
 }
 
@@ -1244,6 +1927,8 @@ func (v *JobSearchResult) AppendJSON(b []byte) []byte {
 	b = appendKey(b, v.ProcessInstanceKey)
 	b = append(b, `,"rootProcessInstanceKey":`...)
 	b = appendOpt(b, v.RootProcessInstanceKey, appendKey)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
 	b = append(b, `,"retries":`...)
 	b = appendInt(b, v.Retries)
 	b = append(b, `,"state":`...)
@@ -1258,8 +1943,6 @@ func (v *JobSearchResult) AppendJSON(b []byte) []byte {
 	b = appendOpt(b, v.CreationTime, appendTime)
 	b = append(b, `,"lastUpdateTime":`...)
 	b = appendOpt(b, v.LastUpdateTime, appendTime)
-	b = append(b, `,"businessId":`...)
-	b = appendOpt(b, v.BusinessID, appendString)
 	b = append(b, `,"priority":`...)
 	b = appendInt(b, v.Priority)
 	return append(b, '}')
@@ -1308,6 +1991,23 @@ func (v *JobTypeStatisticsQueryResult) AppendJSON(b []byte) []byte {
 	b = v.Page.AppendJSON(b)
 	b = append(b, `,"items":`...)
 	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *JobWaitStateDetails) AppendJSON(b []byte) []byte {
+	b = append(b, `{"waitStateType":`...)
+	b = appendString(b, v.WaitStateType)
+	b = append(b, `,"jobKey":`...)
+	b = appendKey(b, v.JobKey)
+	b = append(b, `,"jobType":`...)
+	b = appendString(b, v.JobType)
+	b = append(b, `,"jobKind":`...)
+	b = appendString(b, v.JobKind)
+	b = append(b, `,"listenerEventType":`...)
+	b = appendOpt(b, v.ListenerEventType, appendString)
+	b = append(b, `,"retries":`...)
+	b = appendOpt(b, v.Retries, appendInt)
 	return append(b, '}')
 }
 
@@ -1427,22 +2127,22 @@ func (v *MessageSubscriptionResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.MessageName)
 	b = append(b, `,"correlationKey":`...)
 	b = appendOpt(b, v.CorrelationKey, appendString)
-	b = append(b, `,"tenantId":`...)
-	b = appendString(b, v.TenantID)
-	b = append(b, `,"businessId":`...)
-	b = appendOpt(b, v.BusinessID, appendString)
-	b = append(b, `,"inboundConnectorType":`...)
-	b = appendOpt(b, v.InboundConnectorType, appendString)
 	b = append(b, `,"messageSubscriptionType":`...)
 	b = appendString(b, v.MessageSubscriptionType)
+	b = append(b, `,"toolProperties":`...)
+	b = appendMap(b, v.ToolProperties, appendString)
 	b = append(b, `,"processDefinitionName":`...)
 	b = appendOpt(b, v.ProcessDefinitionName, appendString)
 	b = append(b, `,"processDefinitionVersion":`...)
 	b = appendOpt(b, v.ProcessDefinitionVersion, appendInt)
 	b = append(b, `,"toolName":`...)
 	b = appendOpt(b, v.ToolName, appendString)
-	b = append(b, `,"toolProperties":`...)
-	b = appendMap(b, v.ToolProperties, appendString)
+	b = append(b, `,"inboundConnectorType":`...)
+	b = appendOpt(b, v.InboundConnectorType, appendString)
+	b = append(b, `,"tenantId":`...)
+	b = appendString(b, v.TenantID)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
 	return append(b, '}')
 }
 
@@ -1456,6 +2156,28 @@ func (v *MessageSubscriptionSearchQueryResult) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *MessageWaitStateDetails) AppendJSON(b []byte) []byte {
+	b = append(b, `{"waitStateType":`...)
+	b = appendString(b, v.WaitStateType)
+	b = append(b, `,"messageName":`...)
+	b = appendString(b, v.MessageName)
+	b = append(b, `,"correlationKey":`...)
+	b = appendOpt(b, v.CorrelationKey, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *OwnAuthorizationSearchResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
+	b = append(b, `,"authorizationsEnabled":`...)
+	b = appendBool(b, v.AuthorizationsEnabled)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *Partition) AppendJSON(b []byte) []byte {
 	b = append(b, `{"partitionId":`...)
 	b = appendInt(b, v.PartitionID)
@@ -1465,6 +2187,106 @@ func (v *Partition) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.Health)
 	b = append(b, `,"state":`...)
 	b = appendString(b, v.State)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *PartitionBackupInfo) AppendJSON(b []byte) []byte {
+	b = append(b, `{"partitionId":`...)
+	b = appendInt(b, v.PartitionID)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
+	b = append(b, `,"failureReason":`...)
+	b = appendOpt(b, v.FailureReason, appendString)
+	b = append(b, `,"createdAt":`...)
+	b = appendOpt(b, v.CreatedAt, appendTime)
+	b = append(b, `,"lastUpdatedAt":`...)
+	b = appendOpt(b, v.LastUpdatedAt, appendTime)
+	b = append(b, `,"snapshotId":`...)
+	b = appendOpt(b, v.SnapshotID, appendString)
+	b = append(b, `,"firstLogPosition":`...)
+	b = appendOpt(b, v.FirstLogPosition, appendInt)
+	b = append(b, `,"checkpointPosition":`...)
+	b = appendOpt(b, v.CheckpointPosition, appendInt)
+	b = append(b, `,"brokerId":`...)
+	b = appendOpt(b, v.BrokerID, appendInt)
+	b = append(b, `,"brokerVersion":`...)
+	b = appendOpt(b, v.BrokerVersion, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *PartitionBackupRange) AppendJSON(b []byte) []byte {
+	b = append(b, `{"partitionId":`...)
+	b = appendInt(b, v.PartitionID)
+	b = append(b, `,"start":`...)
+	if v.Start == nil {
+		b = appendNull(b)
+	} else {
+		b = v.Start.AppendJSON(b)
+	}
+	b = append(b, `,"end":`...)
+	if v.End == nil {
+		b = appendNull(b)
+	} else {
+		b = v.End.AppendJSON(b)
+	}
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *PartitionBackupState) AppendJSON(b []byte) []byte {
+	b = append(b, `{"checkpointId":`...)
+	b = appendInt(b, v.CheckpointID)
+	b = append(b, `,"checkpointType":`...)
+	b = appendString(b, v.CheckpointType)
+	b = append(b, `,"partitionId":`...)
+	b = appendOpt(b, v.PartitionID, appendInt)
+	b = append(b, `,"checkpointPosition":`...)
+	b = appendInt(b, v.CheckpointPosition)
+	b = append(b, `,"firstLogPosition":`...)
+	b = appendInt(b, v.FirstLogPosition)
+	b = append(b, `,"checkpointTimestamp":`...)
+	b = appendTime(b, v.CheckpointTimestamp)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *PartitionCheckpointState) AppendJSON(b []byte) []byte {
+	b = append(b, `{"checkpointId":`...)
+	b = appendInt(b, v.CheckpointID)
+	b = append(b, `,"checkpointType":`...)
+	b = appendString(b, v.CheckpointType)
+	b = append(b, `,"partitionId":`...)
+	b = appendInt(b, v.PartitionID)
+	b = append(b, `,"checkpointPosition":`...)
+	b = appendInt(b, v.CheckpointPosition)
+	b = append(b, `,"checkpointTimestamp":`...)
+	b = appendTime(b, v.CheckpointTimestamp)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *PhysicalTenantBrokerTopology) AppendJSON(b []byte) []byte {
+	b = append(b, `{"brokerId":`...)
+	b = appendString(b, v.BrokerID)
+	b = append(b, `,"partitions":`...)
+	b = appendObjects(b, v.Partitions)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *PhysicalTenantTopology) AppendJSON(b []byte) []byte {
+	b = append(b, `{"physicalTenantId":`...)
+	b = appendString(b, v.PhysicalTenantID)
+	b = append(b, `,"partitionsCount":`...)
+	b = appendInt(b, v.PartitionsCount)
+	b = append(b, `,"replicationFactor":`...)
+	b = appendInt(b, v.ReplicationFactor)
+	b = append(b, `,"lastCompletedChangeId":`...)
+	b = appendString(b, v.LastCompletedChangeID)
+	b = append(b, `,"brokers":`...)
+	b = appendObjects(b, v.Brokers)
 	return append(b, '}')
 }
 
@@ -1586,6 +2408,22 @@ func (v *ProcessDefinitionSearchQueryResult) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *ProcessDefinitionVariableNameSearchQueryResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ProcessDefinitionVariableNameSearchResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"name":`...)
+	b = appendString(b, v.Name)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *ProcessElementStatisticsResult) AppendJSON(b []byte) []byte {
 	b = append(b, `{"elementId":`...)
 	b = appendString(b, v.ElementID)
@@ -1643,6 +2481,8 @@ func (v *ProcessInstanceResult) AppendJSON(b []byte) []byte {
 	b = appendOpt(b, v.EndDate, appendTime)
 	b = append(b, `,"state":`...)
 	b = appendString(b, v.State)
+	b = append(b, `,"suspendedDate":`...)
+	b = appendOpt(b, v.SuspendedDate, appendTime)
 	b = append(b, `,"hasIncident":`...)
 	b = appendBool(b, v.HasIncident)
 	b = append(b, `,"tenantId":`...)
@@ -1661,8 +2501,6 @@ func (v *ProcessInstanceResult) AppendJSON(b []byte) []byte {
 	b = appendList(b, v.Tags, appendString)
 	b = append(b, `,"businessId":`...)
 	b = appendOpt(b, v.BusinessID, appendString)
-	b = append(b, `,"suspendedDate":`...)
-	b = appendOpt(b, v.SuspendedDate, appendTime)
 	return append(b, '}')
 }
 
@@ -1702,6 +2540,38 @@ func (v *ProcessInstanceSequenceFlowsQueryResult) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *ProcessInstanceWaitStateStatisticsQueryResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"items":`...)
+	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ProcessInstanceWaitStateStatisticsResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"elementId":`...)
+	b = appendString(b, v.ElementID)
+	b = append(b, `,"waitingCount":`...)
+	b = appendInt(b, v.WaitingCount)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *RebalanceCancellationResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"wasRunning":`...)
+	b = appendBool(b, v.WasRunning)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ResolvedSecret) AppendJSON(b []byte) []byte {
+	b = append(b, `{"reference":`...)
+	b = appendString(b, v.Reference)
+	b = append(b, `,"value":`...)
+	b = appendString(b, v.Value)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *ResourceResult) AppendJSON(b []byte) []byte {
 	b = append(b, `{"resourceName":`...)
 	b = appendString(b, v.ResourceName)
@@ -1715,6 +2585,54 @@ func (v *ResourceResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.TenantID)
 	b = append(b, `,"resourceKey":`...)
 	b = appendKey(b, v.ResourceKey)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *ResourceSearchQueryResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *RestoreBrokerStatus) AppendJSON(b []byte) []byte {
+	b = append(b, `{"brokerId":`...)
+	b = appendString(b, v.BrokerID)
+	b = append(b, `,"partitionsRestored":`...)
+	b = appendInt(b, v.PartitionsRestored)
+	b = append(b, `,"partitionsToRestore":`...)
+	b = appendInt(b, v.PartitionsToRestore)
+	b = append(b, `,"partitions":`...)
+	b = appendObjects(b, v.Partitions)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *RestorePartitionStatus) AppendJSON(b []byte) []byte {
+	b = append(b, `{"partitionId":`...)
+	b = appendInt(b, v.PartitionID)
+	b = append(b, `,"state":`...)
+	b = appendString(b, v.State)
+	b = append(b, `,"backupIds":`...)
+	b = appendList(b, v.BackupIDs, appendInt)
+	b = append(b, `,"completedAt":`...)
+	b = appendOpt(b, v.CompletedAt, appendTime)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *RestoreStatusResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"status":`...)
+	b = appendString(b, v.Status)
+	b = append(b, `,"changeId":`...)
+	b = appendString(b, v.ChangeID)
+	b = append(b, `,"startedAt":`...)
+	b = appendOpt(b, v.StartedAt, appendTime)
+	b = append(b, `,"brokers":`...)
+	b = appendObjects(b, v.Brokers)
 	return append(b, '}')
 }
 
@@ -1818,6 +2736,17 @@ func (v *RoleUserSearchResult) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *RuntimeBackupState) AppendJSON(b []byte) []byte {
+	b = append(b, `{"checkpointStates":`...)
+	b = appendObjects(b, v.CheckpointStates)
+	b = append(b, `,"backupStates":`...)
+	b = appendObjects(b, v.BackupStates)
+	b = append(b, `,"ranges":`...)
+	b = appendObjects(b, v.Ranges)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *SearchQueryPageResponse) AppendJSON(b []byte) []byte {
 	b = append(b, `{"totalItems":`...)
 	b = appendInt(b, v.TotalItems)
@@ -1831,11 +2760,47 @@ func (v *SearchQueryPageResponse) AppendJSON(b []byte) []byte {
 }
 
 // AppendJSON appends the value as JSON.
+func (v *SecretListResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"references":`...)
+	b = appendList(b, v.References, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *SecretResolutionError) AppendJSON(b []byte) []byte {
+	b = append(b, `{"reference":`...)
+	b = appendString(b, v.Reference)
+	b = append(b, `,"code":`...)
+	b = appendString(b, v.Code)
+	b = append(b, `,"message":`...)
+	b = appendString(b, v.Message)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *SecretResolveResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"resolved":`...)
+	b = appendObjects(b, v.Resolved)
+	b = append(b, `,"errors":`...)
+	b = appendObjects(b, v.Errors)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *SignalBroadcastResult) AppendJSON(b []byte) []byte {
 	b = append(b, `{"tenantId":`...)
 	b = appendString(b, v.TenantID)
 	b = append(b, `,"signalKey":`...)
 	b = appendKey(b, v.SignalKey)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *SignalWaitStateDetails) AppendJSON(b []byte) []byte {
+	b = append(b, `{"waitStateType":`...)
+	b = appendString(b, v.WaitStateType)
+	b = append(b, `,"signalName":`...)
+	b = appendString(b, v.SignalName)
 	return append(b, '}')
 }
 
@@ -1852,14 +2817,30 @@ func (v *StatusMetric) AppendJSON(b []byte) []byte {
 func (v *SystemConfigurationResponse) AppendJSON(b []byte) []byte {
 	b = append(b, `{"jobMetrics":`...)
 	b = v.JobMetrics.AppendJSON(b)
-	b = append(b, `,"authentication":`...)
-	b = v.Authentication.AppendJSON(b)
-	b = append(b, `,"cloud":`...)
-	b = v.Cloud.AppendJSON(b)
 	b = append(b, `,"components":`...)
 	b = v.Components.AppendJSON(b)
 	b = append(b, `,"deployment":`...)
 	b = v.Deployment.AppendJSON(b)
+	b = append(b, `,"authentication":`...)
+	b = v.Authentication.AppendJSON(b)
+	b = append(b, `,"cloud":`...)
+	b = v.Cloud.AppendJSON(b)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *TakeHistoryBackupResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"backupId":`...)
+	b = appendInt(b, v.BackupID)
+	b = append(b, `,"scheduledSnapshots":`...)
+	b = appendList(b, v.ScheduledSnapshots, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *TakeRuntimeBackupResponse) AppendJSON(b []byte) []byte {
+	b = append(b, `{"backupId":`...)
+	b = appendInt(b, v.BackupID)
 	return append(b, '}')
 }
 
@@ -1918,6 +2899,17 @@ func (v *TenantUpdateResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.Name)
 	b = append(b, `,"description":`...)
 	b = appendOpt(b, v.Description, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *TimerWaitStateDetails) AppendJSON(b []byte) []byte {
+	b = append(b, `{"waitStateType":`...)
+	b = appendString(b, v.WaitStateType)
+	b = append(b, `,"dueDate":`...)
+	b = appendOpt(b, v.DueDate, appendInt)
+	b = append(b, `,"repetitions":`...)
+	b = appendOpt(b, v.Repetitions, appendInt)
 	return append(b, '}')
 }
 
@@ -2068,12 +3060,12 @@ func (v *UserTaskResult) AppendJSON(b []byte) []byte {
 	b = appendKey(b, v.ProcessInstanceKey)
 	b = append(b, `,"rootProcessInstanceKey":`...)
 	b = appendOpt(b, v.RootProcessInstanceKey, appendKey)
+	b = append(b, `,"businessId":`...)
+	b = appendOpt(b, v.BusinessID, appendString)
 	b = append(b, `,"formKey":`...)
 	b = appendOpt(b, v.FormKey, appendKey)
 	b = append(b, `,"tags":`...)
 	b = appendList(b, v.Tags, appendString)
-	b = append(b, `,"businessId":`...)
-	b = appendOpt(b, v.BusinessID, appendString)
 	return append(b, '}')
 }
 
@@ -2083,6 +3075,17 @@ func (v *UserTaskSearchQueryResult) AppendJSON(b []byte) []byte {
 	b = v.Page.AppendJSON(b)
 	b = append(b, `,"items":`...)
 	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *UserTaskWaitStateDetails) AppendJSON(b []byte) []byte {
+	b = append(b, `{"waitStateType":`...)
+	b = appendString(b, v.WaitStateType)
+	b = append(b, `,"taskKey":`...)
+	b = appendKey(b, v.TaskKey)
+	b = append(b, `,"dueDate":`...)
+	b = appendOpt(b, v.DueDate, appendTime)
 	return append(b, '}')
 }
 
@@ -2135,10 +3138,50 @@ func (v *VariableSearchResult) AppendJSON(b []byte) []byte {
 	return append(b, '}')
 }
 
+// appendName appends a field name, preceded by a comma unless it is the first.
+func appendName(b []byte, name string) []byte {
+	if b[len(b)-1] != '{' {
+		b = append(b, ',')
+	}
+	return append(append(append(b, '"'), name...), '"', ':')
+}
+
+// ListRuntimeBackupsResult is the result of listRuntimeBackups.
+type ListRuntimeBackupsResult []BackupInfo
+
+// AppendJSON appends the value as JSON.
+func (v *ListRuntimeBackupsResult) AppendJSON(b []byte) []byte {
+	return appendObjects(b, *v)
+}
+
+// ListHistoryBackupsResult is the result of listHistoryBackups.
+type ListHistoryBackupsResult []HistoryBackupInfo
+
+// AppendJSON appends the value as JSON.
+func (v *ListHistoryBackupsResult) AppendJSON(b []byte) []byte {
+	return appendObjects(b, *v)
+}
+
 // GetProcessInstanceCallHierarchyResult is the result of getProcessInstanceCallHierarchy.
 type GetProcessInstanceCallHierarchyResult []ProcessInstanceCallHierarchyEntry
 
 // AppendJSON appends the value as JSON.
 func (v *GetProcessInstanceCallHierarchyResult) AppendJSON(b []byte) []byte {
+	return appendObjects(b, *v)
+}
+
+// ListRuntimeBackupsAsClusterAdminResult is the result of listRuntimeBackupsAsClusterAdmin.
+type ListRuntimeBackupsAsClusterAdminResult []ClusterRuntimeBackupInfo
+
+// AppendJSON appends the value as JSON.
+func (v *ListRuntimeBackupsAsClusterAdminResult) AppendJSON(b []byte) []byte {
+	return appendObjects(b, *v)
+}
+
+// ListHistoryBackupsAsClusterAdminResult is the result of listHistoryBackupsAsClusterAdmin.
+type ListHistoryBackupsAsClusterAdminResult []ClusterHistoryBackupInfo
+
+// AppendJSON appends the value as JSON.
+func (v *ListHistoryBackupsAsClusterAdminResult) AppendJSON(b []byte) []byte {
 	return appendObjects(b, *v)
 }

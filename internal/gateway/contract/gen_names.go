@@ -2,6 +2,15 @@
 
 package contract
 
+// AgentDefinitionKey identifies the agent of one element in one version of a process.
+type AgentDefinitionKey int64
+
+// AgentHistoryItemKey identifies an item of an agent's history.
+type AgentHistoryItemKey int64
+
+// AgentInstanceKey identifies an agent instance.
+type AgentInstanceKey int64
+
 // AuditLogKey identifies an entry of the audit log.
 type AuditLogKey int64
 
@@ -64,6 +73,88 @@ type UserTaskKey int64
 
 // VariableKey identifies a variable.
 type VariableKey int64
+
+// AgentDefinitionType: One of the values below.
+type AgentDefinitionType string
+
+const (
+	AgentDefinitionTypeAiAgentSubProcess AgentDefinitionType = "AI_AGENT_SUB_PROCESS"
+	AgentDefinitionTypeAiAgentTask       AgentDefinitionType = "AI_AGENT_TASK"
+	AgentDefinitionTypeExternalAgent     AgentDefinitionType = "EXTERNAL_AGENT"
+)
+
+var valuesOfAgentDefinitionType = []string{"AI_AGENT_SUB_PROCESS", "AI_AGENT_TASK", "EXTERNAL_AGENT"}
+
+// Valid reports whether the contract defines the value.
+func (v AgentDefinitionType) Valid() bool { return isEnumValue(valuesOfAgentDefinitionType, string(v)) }
+
+// AgentInstanceHistoryCommitStatus: One of the values below.
+type AgentInstanceHistoryCommitStatus string
+
+const (
+	AgentInstanceHistoryCommitStatusCommitted AgentInstanceHistoryCommitStatus = "COMMITTED"
+	AgentInstanceHistoryCommitStatusPending   AgentInstanceHistoryCommitStatus = "PENDING"
+	AgentInstanceHistoryCommitStatusDiscarded AgentInstanceHistoryCommitStatus = "DISCARDED"
+)
+
+var valuesOfAgentInstanceHistoryCommitStatus = []string{"COMMITTED", "PENDING", "DISCARDED"}
+
+// Valid reports whether the contract defines the value.
+func (v AgentInstanceHistoryCommitStatus) Valid() bool {
+	return isEnumValue(valuesOfAgentInstanceHistoryCommitStatus, string(v))
+}
+
+// AgentInstanceHistoryRole: One of the values below.
+type AgentInstanceHistoryRole string
+
+const (
+	AgentInstanceHistoryRoleUser          AgentInstanceHistoryRole = "USER"
+	AgentInstanceHistoryRoleAssistant     AgentInstanceHistoryRole = "ASSISTANT"
+	AgentInstanceHistoryRoleToolResult    AgentInstanceHistoryRole = "TOOL_RESULT"
+	AgentInstanceHistoryRoleConfiguration AgentInstanceHistoryRole = "CONFIGURATION"
+)
+
+var valuesOfAgentInstanceHistoryRole = []string{"USER", "ASSISTANT", "TOOL_RESULT", "CONFIGURATION"}
+
+// Valid reports whether the contract defines the value.
+func (v AgentInstanceHistoryRole) Valid() bool {
+	return isEnumValue(valuesOfAgentInstanceHistoryRole, string(v))
+}
+
+// AgentInstanceStatus: One of the values below.
+type AgentInstanceStatus string
+
+const (
+	AgentInstanceStatusUnknown       AgentInstanceStatus = "UNKNOWN"
+	AgentInstanceStatusCompleted     AgentInstanceStatus = "COMPLETED"
+	AgentInstanceStatusIdle          AgentInstanceStatus = "IDLE"
+	AgentInstanceStatusInitializing  AgentInstanceStatus = "INITIALIZING"
+	AgentInstanceStatusThinking      AgentInstanceStatus = "THINKING"
+	AgentInstanceStatusToolCalling   AgentInstanceStatus = "TOOL_CALLING"
+	AgentInstanceStatusToolDiscovery AgentInstanceStatus = "TOOL_DISCOVERY"
+)
+
+var valuesOfAgentInstanceStatus = []string{"UNKNOWN", "COMPLETED", "IDLE", "INITIALIZING", "THINKING", "TOOL_CALLING", "TOOL_DISCOVERY"}
+
+// Valid reports whether the contract defines the value.
+func (v AgentInstanceStatus) Valid() bool { return isEnumValue(valuesOfAgentInstanceStatus, string(v)) }
+
+// AgentInstanceUpdateStatus: One of the values below.
+type AgentInstanceUpdateStatus string
+
+const (
+	AgentInstanceUpdateStatusIdle          AgentInstanceUpdateStatus = "IDLE"
+	AgentInstanceUpdateStatusThinking      AgentInstanceUpdateStatus = "THINKING"
+	AgentInstanceUpdateStatusToolCalling   AgentInstanceUpdateStatus = "TOOL_CALLING"
+	AgentInstanceUpdateStatusToolDiscovery AgentInstanceUpdateStatus = "TOOL_DISCOVERY"
+)
+
+var valuesOfAgentInstanceUpdateStatus = []string{"IDLE", "THINKING", "TOOL_CALLING", "TOOL_DISCOVERY"}
+
+// Valid reports whether the contract defines the value.
+func (v AgentInstanceUpdateStatus) Valid() bool {
+	return isEnumValue(valuesOfAgentInstanceUpdateStatus, string(v))
+}
 
 // AuditLogActorType is the actor type of an audit log entry.
 type AuditLogActorType string
@@ -160,6 +251,19 @@ var valuesOfAuditLogResultEnum = []string{"FAIL", "SUCCESS"}
 // Valid reports whether the contract defines the value.
 func (v AuditLogResultEnum) Valid() bool { return isEnumValue(valuesOfAuditLogResultEnum, string(v)) }
 
+// BackupType: One of the values below.
+type BackupType string
+
+const (
+	BackupTypeManualBackup    BackupType = "MANUAL_BACKUP"
+	BackupTypeScheduledBackup BackupType = "SCHEDULED_BACKUP"
+)
+
+var valuesOfBackupType = []string{"MANUAL_BACKUP", "SCHEDULED_BACKUP"}
+
+// Valid reports whether the contract defines the value.
+func (v BackupType) Valid() bool { return isEnumValue(valuesOfBackupType, string(v)) }
+
 // BatchOperationErrorType: One of the values below.
 type BatchOperationErrorType string
 
@@ -241,13 +345,30 @@ const (
 	BatchOperationTypeMigrateProcessInstance   BatchOperationType = "MIGRATE_PROCESS_INSTANCE"
 	BatchOperationTypeModifyProcessInstance    BatchOperationType = "MODIFY_PROCESS_INSTANCE"
 	BatchOperationTypeResolveIncident          BatchOperationType = "RESOLVE_INCIDENT"
+	BatchOperationTypeResumeProcessInstance    BatchOperationType = "RESUME_PROCESS_INSTANCE"
+	BatchOperationTypeSuspendProcessInstance   BatchOperationType = "SUSPEND_PROCESS_INSTANCE"
+	BatchOperationTypeUpdateJob                BatchOperationType = "UPDATE_JOB"
 	BatchOperationTypeUpdateVariable           BatchOperationType = "UPDATE_VARIABLE"
 )
 
-var valuesOfBatchOperationType = []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}
+var valuesOfBatchOperationType = []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "RESUME_PROCESS_INSTANCE", "SUSPEND_PROCESS_INSTANCE", "UPDATE_JOB", "UPDATE_VARIABLE"}
 
 // Valid reports whether the contract defines the value.
 func (v BatchOperationType) Valid() bool { return isEnumValue(valuesOfBatchOperationType, string(v)) }
+
+// CheckpointType: One of the values below.
+type CheckpointType string
+
+const (
+	CheckpointTypeMarker          CheckpointType = "MARKER"
+	CheckpointTypeScheduledBackup CheckpointType = "SCHEDULED_BACKUP"
+	CheckpointTypeManualBackup    CheckpointType = "MANUAL_BACKUP"
+)
+
+var valuesOfCheckpointType = []string{"MARKER", "SCHEDULED_BACKUP", "MANUAL_BACKUP"}
+
+// Valid reports whether the contract defines the value.
+func (v CheckpointType) Valid() bool { return isEnumValue(valuesOfCheckpointType, string(v)) }
 
 // CloudStage: One of the values below.
 type CloudStage string
@@ -262,6 +383,166 @@ var valuesOfCloudStage = []string{"dev", "int", "prod"}
 
 // Valid reports whether the contract defines the value.
 func (v CloudStage) Valid() bool { return isEnumValue(valuesOfCloudStage, string(v)) }
+
+// ClusterBalanceState: One of the values below.
+type ClusterBalanceState string
+
+const (
+	ClusterBalanceStateBalanced   ClusterBalanceState = "BALANCED"
+	ClusterBalanceStateBalancing  ClusterBalanceState = "BALANCING"
+	ClusterBalanceStateUnbalanced ClusterBalanceState = "UNBALANCED"
+)
+
+var valuesOfClusterBalanceState = []string{"BALANCED", "BALANCING", "UNBALANCED"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterBalanceState) Valid() bool { return isEnumValue(valuesOfClusterBalanceState, string(v)) }
+
+// ClusterCompletedRebalanceResult: One of the values below.
+type ClusterCompletedRebalanceResult string
+
+const (
+	ClusterCompletedRebalanceResultCancelled ClusterCompletedRebalanceResult = "CANCELLED"
+	ClusterCompletedRebalanceResultCompleted ClusterCompletedRebalanceResult = "COMPLETED"
+	ClusterCompletedRebalanceResultFailed    ClusterCompletedRebalanceResult = "FAILED"
+)
+
+var valuesOfClusterCompletedRebalanceResult = []string{"CANCELLED", "COMPLETED", "FAILED"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterCompletedRebalanceResult) Valid() bool {
+	return isEnumValue(valuesOfClusterCompletedRebalanceResult, string(v))
+}
+
+// ClusterHistoryBackupTenantState: One of the values below.
+type ClusterHistoryBackupTenantState string
+
+const (
+	ClusterHistoryBackupTenantStateInProgress   ClusterHistoryBackupTenantState = "IN_PROGRESS"
+	ClusterHistoryBackupTenantStateCompleted    ClusterHistoryBackupTenantState = "COMPLETED"
+	ClusterHistoryBackupTenantStateFailed       ClusterHistoryBackupTenantState = "FAILED"
+	ClusterHistoryBackupTenantStateIncomplete   ClusterHistoryBackupTenantState = "INCOMPLETE"
+	ClusterHistoryBackupTenantStateIncompatible ClusterHistoryBackupTenantState = "INCOMPATIBLE"
+	ClusterHistoryBackupTenantStateNotFound     ClusterHistoryBackupTenantState = "NOT_FOUND"
+)
+
+var valuesOfClusterHistoryBackupTenantState = []string{"IN_PROGRESS", "COMPLETED", "FAILED", "INCOMPLETE", "INCOMPATIBLE", "NOT_FOUND"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterHistoryBackupTenantState) Valid() bool {
+	return isEnumValue(valuesOfClusterHistoryBackupTenantState, string(v))
+}
+
+// ClusterRebalanceOperationPartitionProgress: One of the values below.
+type ClusterRebalanceOperationPartitionProgress string
+
+const (
+	ClusterRebalanceOperationPartitionProgressCompleted    ClusterRebalanceOperationPartitionProgress = "COMPLETED"
+	ClusterRebalanceOperationPartitionProgressPending      ClusterRebalanceOperationPartitionProgress = "PENDING"
+	ClusterRebalanceOperationPartitionProgressTransferring ClusterRebalanceOperationPartitionProgress = "TRANSFERRING"
+)
+
+var valuesOfClusterRebalanceOperationPartitionProgress = []string{"COMPLETED", "PENDING", "TRANSFERRING"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterRebalanceOperationPartitionProgress) Valid() bool {
+	return isEnumValue(valuesOfClusterRebalanceOperationPartitionProgress, string(v))
+}
+
+// ClusterRebalanceOperationPartitionResult: One of the values below.
+type ClusterRebalanceOperationPartitionResult string
+
+const (
+	ClusterRebalanceOperationPartitionResultAlreadyLeader                 ClusterRebalanceOperationPartitionResult = "ALREADY_LEADER"
+	ClusterRebalanceOperationPartitionResultCancelled                     ClusterRebalanceOperationPartitionResult = "CANCELLED"
+	ClusterRebalanceOperationPartitionResultConfigurationChangeInProgress ClusterRebalanceOperationPartitionResult = "CONFIGURATION_CHANGE_IN_PROGRESS"
+	ClusterRebalanceOperationPartitionResultLagTooHigh                    ClusterRebalanceOperationPartitionResult = "LAG_TOO_HIGH"
+	ClusterRebalanceOperationPartitionResultLeaderChanged                 ClusterRebalanceOperationPartitionResult = "LEADER_CHANGED"
+	ClusterRebalanceOperationPartitionResultLeaderInitializing            ClusterRebalanceOperationPartitionResult = "LEADER_INITIALIZING"
+	ClusterRebalanceOperationPartitionResultNotCoordinator                ClusterRebalanceOperationPartitionResult = "NOT_COORDINATOR"
+	ClusterRebalanceOperationPartitionResultNotMember                     ClusterRebalanceOperationPartitionResult = "NOT_MEMBER"
+	ClusterRebalanceOperationPartitionResultNotReplicating                ClusterRebalanceOperationPartitionResult = "NOT_REPLICATING"
+	ClusterRebalanceOperationPartitionResultNoLeader                      ClusterRebalanceOperationPartitionResult = "NO_LEADER"
+	ClusterRebalanceOperationPartitionResultNoResponse                    ClusterRebalanceOperationPartitionResult = "NO_RESPONSE"
+	ClusterRebalanceOperationPartitionResultPauseFailed                   ClusterRebalanceOperationPartitionResult = "PAUSE_FAILED"
+	ClusterRebalanceOperationPartitionResultPhysicalTenantDisabled        ClusterRebalanceOperationPartitionResult = "PHYSICAL_TENANT_DISABLED"
+	ClusterRebalanceOperationPartitionResultPhysicalTenantRecovering      ClusterRebalanceOperationPartitionResult = "PHYSICAL_TENANT_RECOVERING"
+	ClusterRebalanceOperationPartitionResultReplicationTimedOut           ClusterRebalanceOperationPartitionResult = "REPLICATION_TIMED_OUT"
+	ClusterRebalanceOperationPartitionResultStaleConfiguration            ClusterRebalanceOperationPartitionResult = "STALE_CONFIGURATION"
+	ClusterRebalanceOperationPartitionResultTimeoutNowExhausted           ClusterRebalanceOperationPartitionResult = "TIMEOUT_NOW_EXHAUSTED"
+	ClusterRebalanceOperationPartitionResultTransferred                   ClusterRebalanceOperationPartitionResult = "TRANSFERRED"
+	ClusterRebalanceOperationPartitionResultTransferInProgress            ClusterRebalanceOperationPartitionResult = "TRANSFER_IN_PROGRESS"
+	ClusterRebalanceOperationPartitionResultUnreachable                   ClusterRebalanceOperationPartitionResult = "UNREACHABLE"
+)
+
+var valuesOfClusterRebalanceOperationPartitionResult = []string{"ALREADY_LEADER", "CANCELLED", "CONFIGURATION_CHANGE_IN_PROGRESS", "LAG_TOO_HIGH", "LEADER_CHANGED", "LEADER_INITIALIZING", "NOT_COORDINATOR", "NOT_MEMBER", "NOT_REPLICATING", "NO_LEADER", "NO_RESPONSE", "PAUSE_FAILED", "PHYSICAL_TENANT_DISABLED", "PHYSICAL_TENANT_RECOVERING", "REPLICATION_TIMED_OUT", "STALE_CONFIGURATION", "TIMEOUT_NOW_EXHAUSTED", "TRANSFERRED", "TRANSFER_IN_PROGRESS", "UNREACHABLE"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterRebalanceOperationPartitionResult) Valid() bool {
+	return isEnumValue(valuesOfClusterRebalanceOperationPartitionResult, string(v))
+}
+
+// ClusterRebalancePartitionState: One of the values below.
+type ClusterRebalancePartitionState string
+
+const (
+	ClusterRebalancePartitionStateBalanced     ClusterRebalancePartitionState = "BALANCED"
+	ClusterRebalancePartitionStateTransferring ClusterRebalancePartitionState = "TRANSFERRING"
+	ClusterRebalancePartitionStateUnbalanced   ClusterRebalancePartitionState = "UNBALANCED"
+)
+
+var valuesOfClusterRebalancePartitionState = []string{"BALANCED", "TRANSFERRING", "UNBALANCED"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterRebalancePartitionState) Valid() bool {
+	return isEnumValue(valuesOfClusterRebalancePartitionState, string(v))
+}
+
+// ClusterRuntimeBackupTakeOutcome: One of the values below.
+type ClusterRuntimeBackupTakeOutcome string
+
+const (
+	ClusterRuntimeBackupTakeOutcomeTriggered ClusterRuntimeBackupTakeOutcome = "TRIGGERED"
+	ClusterRuntimeBackupTakeOutcomeFailed    ClusterRuntimeBackupTakeOutcome = "FAILED"
+	ClusterRuntimeBackupTakeOutcomeUnknown   ClusterRuntimeBackupTakeOutcome = "UNKNOWN"
+)
+
+var valuesOfClusterRuntimeBackupTakeOutcome = []string{"TRIGGERED", "FAILED", "UNKNOWN"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterRuntimeBackupTakeOutcome) Valid() bool {
+	return isEnumValue(valuesOfClusterRuntimeBackupTakeOutcome, string(v))
+}
+
+// ClusterStatusStatus: One of the values below.
+type ClusterStatusStatus string
+
+const (
+	ClusterStatusStatusHealthy  ClusterStatusStatus = "HEALTHY"
+	ClusterStatusStatusDegraded ClusterStatusStatus = "DEGRADED"
+	ClusterStatusStatusDown     ClusterStatusStatus = "DOWN"
+)
+
+var valuesOfClusterStatusStatus = []string{"HEALTHY", "DEGRADED", "DOWN"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterStatusStatus) Valid() bool { return isEnumValue(valuesOfClusterStatusStatus, string(v)) }
+
+// ClusterUpgradeStatusStatus: One of the values below.
+type ClusterUpgradeStatusStatus string
+
+const (
+	ClusterUpgradeStatusStatusMigrated            ClusterUpgradeStatusStatus = "MIGRATED"
+	ClusterUpgradeStatusStatusMigrationInProgress ClusterUpgradeStatusStatus = "MIGRATION_IN_PROGRESS"
+	ClusterUpgradeStatusStatusUnknown             ClusterUpgradeStatusStatus = "UNKNOWN"
+)
+
+var valuesOfClusterUpgradeStatusStatus = []string{"MIGRATED", "MIGRATION_IN_PROGRESS", "UNKNOWN"}
+
+// Valid reports whether the contract defines the value.
+func (v ClusterUpgradeStatusStatus) Valid() bool {
+	return isEnumValue(valuesOfClusterUpgradeStatusStatus, string(v))
+}
 
 // ClusterVariableKind: One of the values below.
 type ClusterVariableKind string
@@ -289,6 +570,21 @@ var valuesOfClusterVariableScope = []string{"GLOBAL", "TENANT"}
 // Valid reports whether the contract defines the value.
 func (v ClusterVariableScope) Valid() bool {
 	return isEnumValue(valuesOfClusterVariableScope, string(v))
+}
+
+// ConditionWaitStateDetailsEvents: One of the values below.
+type ConditionWaitStateDetailsEvents string
+
+const (
+	ConditionWaitStateDetailsEventsCreate ConditionWaitStateDetailsEvents = "create"
+	ConditionWaitStateDetailsEventsUpdate ConditionWaitStateDetailsEvents = "update"
+)
+
+var valuesOfConditionWaitStateDetailsEvents = []string{"create", "update"}
+
+// Valid reports whether the contract defines the value.
+func (v ConditionWaitStateDetailsEvents) Valid() bool {
+	return isEnumValue(valuesOfConditionWaitStateDetailsEvents, string(v))
 }
 
 // DecisionDefinitionType is the type of a decision's logic.
@@ -393,6 +689,21 @@ var valuesOfElementInstanceType = []string{"UNSPECIFIED", "PROCESS", "SUB_PROCES
 // Valid reports whether the contract defines the value.
 func (v ElementInstanceType) Valid() bool { return isEnumValue(valuesOfElementInstanceType, string(v)) }
 
+// ExportingStatusCode: One of the values below.
+type ExportingStatusCode string
+
+const (
+	ExportingStatusCodeExporting  ExportingStatusCode = "EXPORTING"
+	ExportingStatusCodePaused     ExportingStatusCode = "PAUSED"
+	ExportingStatusCodeSoftPaused ExportingStatusCode = "SOFT_PAUSED"
+	ExportingStatusCodeMixed      ExportingStatusCode = "MIXED"
+)
+
+var valuesOfExportingStatusCode = []string{"EXPORTING", "PAUSED", "SOFT_PAUSED", "MIXED"}
+
+// Valid reports whether the contract defines the value.
+func (v ExportingStatusCode) Valid() bool { return isEnumValue(valuesOfExportingStatusCode, string(v)) }
+
 // GlobalListenerSource is the origin of a global listener: configuration or API.
 type GlobalListenerSource string
 
@@ -427,6 +738,24 @@ func (v GlobalTaskListenerEventType) Valid() bool {
 	return isEnumValue(valuesOfGlobalTaskListenerEventType, string(v))
 }
 
+// HistoryBackupStateCode: One of the values below.
+type HistoryBackupStateCode string
+
+const (
+	HistoryBackupStateCodeInProgress   HistoryBackupStateCode = "IN_PROGRESS"
+	HistoryBackupStateCodeCompleted    HistoryBackupStateCode = "COMPLETED"
+	HistoryBackupStateCodeFailed       HistoryBackupStateCode = "FAILED"
+	HistoryBackupStateCodeIncomplete   HistoryBackupStateCode = "INCOMPLETE"
+	HistoryBackupStateCodeIncompatible HistoryBackupStateCode = "INCOMPATIBLE"
+)
+
+var valuesOfHistoryBackupStateCode = []string{"IN_PROGRESS", "COMPLETED", "FAILED", "INCOMPLETE", "INCOMPATIBLE"}
+
+// Valid reports whether the contract defines the value.
+func (v HistoryBackupStateCode) Valid() bool {
+	return isEnumValue(valuesOfHistoryBackupStateCode, string(v))
+}
+
 // IncidentErrorType is the error type of an incident.
 type IncidentErrorType string
 
@@ -443,13 +772,14 @@ const (
 	IncidentErrorTypeJobNoRetries               IncidentErrorType = "JOB_NO_RETRIES"
 	IncidentErrorTypeMessageSizeExceeded        IncidentErrorType = "MESSAGE_SIZE_EXCEEDED"
 	IncidentErrorTypeResourceNotFound           IncidentErrorType = "RESOURCE_NOT_FOUND"
+	IncidentErrorTypeSecretResolutionError      IncidentErrorType = "SECRET_RESOLUTION_ERROR"
 	IncidentErrorTypeTaskListenerNoRetries      IncidentErrorType = "TASK_LISTENER_NO_RETRIES"
 	IncidentErrorTypeUnhandledErrorEvent        IncidentErrorType = "UNHANDLED_ERROR_EVENT"
 	IncidentErrorTypeUnknown                    IncidentErrorType = "UNKNOWN"
 	IncidentErrorTypeUnspecified                IncidentErrorType = "UNSPECIFIED"
 )
 
-var valuesOfIncidentErrorType = []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}
+var valuesOfIncidentErrorType = []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "SECRET_RESOLUTION_ERROR", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}
 
 // Valid reports whether the contract defines the value.
 func (v IncidentErrorType) Valid() bool { return isEnumValue(valuesOfIncidentErrorType, string(v)) }
@@ -490,6 +820,8 @@ type JobListenerEventType string
 
 const (
 	JobListenerEventTypeAssigning   JobListenerEventType = "ASSIGNING"
+	JobListenerEventTypeBeforeAll   JobListenerEventType = "BEFORE_ALL"
+	JobListenerEventTypeCancel      JobListenerEventType = "CANCEL"
 	JobListenerEventTypeCanceling   JobListenerEventType = "CANCELING"
 	JobListenerEventTypeCompleting  JobListenerEventType = "COMPLETING"
 	JobListenerEventTypeCreating    JobListenerEventType = "CREATING"
@@ -499,7 +831,7 @@ const (
 	JobListenerEventTypeUpdating    JobListenerEventType = "UPDATING"
 )
 
-var valuesOfJobListenerEventType = []string{"ASSIGNING", "CANCELING", "COMPLETING", "CREATING", "END", "START", "UNSPECIFIED", "UPDATING"}
+var valuesOfJobListenerEventType = []string{"ASSIGNING", "BEFORE_ALL", "CANCEL", "CANCELING", "COMPLETING", "CREATING", "END", "START", "UNSPECIFIED", "UPDATING"}
 
 // Valid reports whether the contract defines the value.
 func (v JobListenerEventType) Valid() bool {
@@ -510,17 +842,19 @@ func (v JobListenerEventType) Valid() bool {
 type JobState string
 
 const (
-	JobStateCanceled       JobState = "CANCELED"
-	JobStateCompleted      JobState = "COMPLETED"
-	JobStateCreated        JobState = "CREATED"
-	JobStateErrorThrown    JobState = "ERROR_THROWN"
-	JobStateFailed         JobState = "FAILED"
-	JobStateMigrated       JobState = "MIGRATED"
-	JobStateRetriesUpdated JobState = "RETRIES_UPDATED"
-	JobStateTimedOut       JobState = "TIMED_OUT"
+	JobStateCanceled        JobState = "CANCELED"
+	JobStateCompleted       JobState = "COMPLETED"
+	JobStateCreated         JobState = "CREATED"
+	JobStateErrorThrown     JobState = "ERROR_THROWN"
+	JobStateFailed          JobState = "FAILED"
+	JobStateMigrated        JobState = "MIGRATED"
+	JobStatePriorityUpdated JobState = "PRIORITY_UPDATED"
+	JobStateRetriesUpdated  JobState = "RETRIES_UPDATED"
+	JobStateTimeoutUpdated  JobState = "TIMEOUT_UPDATED"
+	JobStateTimedOut        JobState = "TIMED_OUT"
 )
 
-var valuesOfJobState = []string{"CANCELED", "COMPLETED", "CREATED", "ERROR_THROWN", "FAILED", "MIGRATED", "RETRIES_UPDATED", "TIMED_OUT"}
+var valuesOfJobState = []string{"CANCELED", "COMPLETED", "CREATED", "ERROR_THROWN", "FAILED", "MIGRATED", "PRIORITY_UPDATED", "RETRIES_UPDATED", "TIMEOUT_UPDATED", "TIMED_OUT"}
 
 // Valid reports whether the contract defines the value.
 func (v JobState) Valid() bool { return isEnumValue(valuesOfJobState, string(v)) }
@@ -556,6 +890,19 @@ var valuesOfMessageSubscriptionType = []string{"START_EVENT", "PROCESS_EVENT"}
 func (v MessageSubscriptionType) Valid() bool {
 	return isEnumValue(valuesOfMessageSubscriptionType, string(v))
 }
+
+// Mode: One of the values below.
+type Mode string
+
+const (
+	ModeProcessing Mode = "PROCESSING"
+	ModeRecovering Mode = "RECOVERING"
+)
+
+var valuesOfMode = []string{"PROCESSING", "RECOVERING"}
+
+// Valid reports whether the contract defines the value.
+func (v Mode) Valid() bool { return isEnumValue(valuesOfMode, string(v)) }
 
 // OwnerType is the type of an authorization's owner.
 type OwnerType string
@@ -602,7 +949,7 @@ var valuesOfPartitionRole = []string{"leader", "follower", "inactive"}
 // Valid reports whether the contract defines the value.
 func (v PartitionRole) Valid() bool { return isEnumValue(valuesOfPartitionRole, string(v)) }
 
-// PartitionState: Added in API 8.10.
+// PartitionState: One of the values below.
 type PartitionState string
 
 const (
@@ -638,6 +985,8 @@ const (
 	PermissionTypeCreateBatchOperationMigrateProcessInstance   PermissionType = "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE"
 	PermissionTypeCreateBatchOperationModifyProcessInstance    PermissionType = "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE"
 	PermissionTypeCreateBatchOperationResolveIncident          PermissionType = "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT"
+	PermissionTypeCreateBatchOperationSuspendProcessInstance   PermissionType = "CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE"
+	PermissionTypeCreateBatchOperationUpdateJob                PermissionType = "CREATE_BATCH_OPERATION_UPDATE_JOB"
 	PermissionTypeCreateDecisionInstance                       PermissionType = "CREATE_DECISION_INSTANCE"
 	PermissionTypeCreateProcessInstance                        PermissionType = "CREATE_PROCESS_INSTANCE"
 	PermissionTypeCreateTaskListener                           PermissionType = "CREATE_TASK_LISTENER"
@@ -651,6 +1000,7 @@ const (
 	PermissionTypeDeleteTaskListener                           PermissionType = "DELETE_TASK_LISTENER"
 	PermissionTypeEvaluate                                     PermissionType = "EVALUATE"
 	PermissionTypeModifyProcessInstance                        PermissionType = "MODIFY_PROCESS_INSTANCE"
+	PermissionTypePause                                        PermissionType = "PAUSE"
 	PermissionTypeRead                                         PermissionType = "READ"
 	PermissionTypeReadDecisionDefinition                       PermissionType = "READ_DECISION_DEFINITION"
 	PermissionTypeReadDecisionInstance                         PermissionType = "READ_DECISION_INSTANCE"
@@ -660,13 +1010,16 @@ const (
 	PermissionTypeReadUsageMetric                              PermissionType = "READ_USAGE_METRIC"
 	PermissionTypeReadUserTask                                 PermissionType = "READ_USER_TASK"
 	PermissionTypeReadTaskListener                             PermissionType = "READ_TASK_LISTENER"
+	PermissionTypeRestore                                      PermissionType = "RESTORE"
+	PermissionTypeReveal                                       PermissionType = "REVEAL"
+	PermissionTypeSuspendProcessInstance                       PermissionType = "SUSPEND_PROCESS_INSTANCE"
 	PermissionTypeUpdate                                       PermissionType = "UPDATE"
 	PermissionTypeUpdateProcessInstance                        PermissionType = "UPDATE_PROCESS_INSTANCE"
 	PermissionTypeUpdateUserTask                               PermissionType = "UPDATE_USER_TASK"
 	PermissionTypeUpdateTaskListener                           PermissionType = "UPDATE_TASK_LISTENER"
 )
 
-var valuesOfPermissionType = []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}
+var valuesOfPermissionType = []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_UPDATE_JOB", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "PAUSE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "RESTORE", "REVEAL", "SUSPEND_PROCESS_INSTANCE", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}
 
 // Valid reports whether the contract defines the value.
 func (v PermissionType) Valid() bool { return isEnumValue(valuesOfPermissionType, string(v)) }
@@ -675,11 +1028,12 @@ func (v PermissionType) Valid() bool { return isEnumValue(valuesOfPermissionType
 type ProcessDefinitionState string
 
 const (
-	ProcessDefinitionStateActive  ProcessDefinitionState = "ACTIVE"
-	ProcessDefinitionStateDeleted ProcessDefinitionState = "DELETED"
+	ProcessDefinitionStateActive   ProcessDefinitionState = "ACTIVE"
+	ProcessDefinitionStateDraining ProcessDefinitionState = "DRAINING"
+	ProcessDefinitionStateDeleted  ProcessDefinitionState = "DELETED"
 )
 
-var valuesOfProcessDefinitionState = []string{"ACTIVE", "DELETED"}
+var valuesOfProcessDefinitionState = []string{"ACTIVE", "DRAINING", "DELETED"}
 
 // Valid reports whether the contract defines the value.
 func (v ProcessDefinitionState) Valid() bool {
@@ -692,10 +1046,11 @@ type ProcessInstanceState string
 const (
 	ProcessInstanceStateActive     ProcessInstanceState = "ACTIVE"
 	ProcessInstanceStateCompleted  ProcessInstanceState = "COMPLETED"
+	ProcessInstanceStateSuspended  ProcessInstanceState = "SUSPENDED"
 	ProcessInstanceStateTerminated ProcessInstanceState = "TERMINATED"
 )
 
-var valuesOfProcessInstanceState = []string{"ACTIVE", "COMPLETED", "TERMINATED"}
+var valuesOfProcessInstanceState = []string{"ACTIVE", "COMPLETED", "SUSPENDED", "TERMINATED"}
 
 // Valid reports whether the contract defines the value.
 func (v ProcessInstanceState) Valid() bool {
@@ -708,12 +1063,14 @@ type ResourceType string
 const (
 	ResourceTypeAuditLog                       ResourceType = "AUDIT_LOG"
 	ResourceTypeAuthorization                  ResourceType = "AUTHORIZATION"
+	ResourceTypeBackup                         ResourceType = "BACKUP"
 	ResourceTypeBatch                          ResourceType = "BATCH"
 	ResourceTypeClusterVariable                ResourceType = "CLUSTER_VARIABLE"
 	ResourceTypeComponent                      ResourceType = "COMPONENT"
 	ResourceTypeDecisionDefinition             ResourceType = "DECISION_DEFINITION"
 	ResourceTypeDecisionRequirementsDefinition ResourceType = "DECISION_REQUIREMENTS_DEFINITION"
 	ResourceTypeDocument                       ResourceType = "DOCUMENT"
+	ResourceTypeExporter                       ResourceType = "EXPORTER"
 	ResourceTypeExpression                     ResourceType = "EXPRESSION"
 	ResourceTypeGlobalListener                 ResourceType = "GLOBAL_LISTENER"
 	ResourceTypeGroup                          ResourceType = "GROUP"
@@ -722,16 +1079,80 @@ const (
 	ResourceTypeProcessDefinition              ResourceType = "PROCESS_DEFINITION"
 	ResourceTypeResource                       ResourceType = "RESOURCE"
 	ResourceTypeRole                           ResourceType = "ROLE"
+	ResourceTypeSecret                         ResourceType = "SECRET"
 	ResourceTypeSystem                         ResourceType = "SYSTEM"
 	ResourceTypeTenant                         ResourceType = "TENANT"
 	ResourceTypeUser                           ResourceType = "USER"
 	ResourceTypeUserTask                       ResourceType = "USER_TASK"
 )
 
-var valuesOfResourceType = []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}
+var valuesOfResourceType = []string{"AUDIT_LOG", "AUTHORIZATION", "BACKUP", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPORTER", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SECRET", "SYSTEM", "TENANT", "USER", "USER_TASK"}
 
 // Valid reports whether the contract defines the value.
 func (v ResourceType) Valid() bool { return isEnumValue(valuesOfResourceType, string(v)) }
+
+// RestorePartitionStatusState: One of the values below.
+type RestorePartitionStatusState string
+
+const (
+	RestorePartitionStatusStatePending   RestorePartitionStatusState = "PENDING"
+	RestorePartitionStatusStateRestoring RestorePartitionStatusState = "RESTORING"
+	RestorePartitionStatusStateRestored  RestorePartitionStatusState = "RESTORED"
+)
+
+var valuesOfRestorePartitionStatusState = []string{"PENDING", "RESTORING", "RESTORED"}
+
+// Valid reports whether the contract defines the value.
+func (v RestorePartitionStatusState) Valid() bool {
+	return isEnumValue(valuesOfRestorePartitionStatusState, string(v))
+}
+
+// RestoreStatusStatus: One of the values below.
+type RestoreStatusStatus string
+
+const (
+	RestoreStatusStatusInProgress RestoreStatusStatus = "IN_PROGRESS"
+	RestoreStatusStatusCompleted  RestoreStatusStatus = "COMPLETED"
+	RestoreStatusStatusFailed     RestoreStatusStatus = "FAILED"
+	RestoreStatusStatusCancelled  RestoreStatusStatus = "CANCELLED"
+)
+
+var valuesOfRestoreStatusStatus = []string{"IN_PROGRESS", "COMPLETED", "FAILED", "CANCELLED"}
+
+// Valid reports whether the contract defines the value.
+func (v RestoreStatusStatus) Valid() bool { return isEnumValue(valuesOfRestoreStatusStatus, string(v)) }
+
+// SecretErrorCode: One of the values below.
+type SecretErrorCode string
+
+const (
+	SecretErrorCodeNotFound         SecretErrorCode = "NOT_FOUND"
+	SecretErrorCodeAccessDenied     SecretErrorCode = "ACCESS_DENIED"
+	SecretErrorCodeInvalidReference SecretErrorCode = "INVALID_REFERENCE"
+	SecretErrorCodeUnreadable       SecretErrorCode = "UNREADABLE"
+)
+
+var valuesOfSecretErrorCode = []string{"NOT_FOUND", "ACCESS_DENIED", "INVALID_REFERENCE", "UNREADABLE"}
+
+// Valid reports whether the contract defines the value.
+func (v SecretErrorCode) Valid() bool { return isEnumValue(valuesOfSecretErrorCode, string(v)) }
+
+// StateCode: One of the values below.
+type StateCode string
+
+const (
+	StateCodeDoesNotExist StateCode = "DOES_NOT_EXIST"
+	StateCodeInProgress   StateCode = "IN_PROGRESS"
+	StateCodeCompleted    StateCode = "COMPLETED"
+	StateCodeFailed       StateCode = "FAILED"
+	StateCodeIncomplete   StateCode = "INCOMPLETE"
+	StateCodeDeleted      StateCode = "DELETED"
+)
+
+var valuesOfStateCode = []string{"DOES_NOT_EXIST", "IN_PROGRESS", "COMPLETED", "FAILED", "INCOMPLETE", "DELETED"}
+
+// Valid reports whether the contract defines the value.
+func (v StateCode) Valid() bool { return isEnumValue(valuesOfStateCode, string(v)) }
 
 // TenantFilterEnum: Whether to use the tenants in the request or those assigned to the caller.
 type TenantFilterEnum string
@@ -765,6 +1186,63 @@ var valuesOfUserTaskState = []string{"CREATING", "CREATED", "ASSIGNING", "UPDATI
 
 // Valid reports whether the contract defines the value.
 func (v UserTaskState) Valid() bool { return isEnumValue(valuesOfUserTaskState, string(v)) }
+
+// WaitStateElementType: One of the values below.
+type WaitStateElementType string
+
+const (
+	WaitStateElementTypeAdHocSubProcess              WaitStateElementType = "AD_HOC_SUB_PROCESS"
+	WaitStateElementTypeAdHocSubProcessInnerInstance WaitStateElementType = "AD_HOC_SUB_PROCESS_INNER_INSTANCE"
+	WaitStateElementTypeBoundaryEvent                WaitStateElementType = "BOUNDARY_EVENT"
+	WaitStateElementTypeBusinessRuleTask             WaitStateElementType = "BUSINESS_RULE_TASK"
+	WaitStateElementTypeCallActivity                 WaitStateElementType = "CALL_ACTIVITY"
+	WaitStateElementTypeEndEvent                     WaitStateElementType = "END_EVENT"
+	WaitStateElementTypeEventBasedGateway            WaitStateElementType = "EVENT_BASED_GATEWAY"
+	WaitStateElementTypeEventSubProcess              WaitStateElementType = "EVENT_SUB_PROCESS"
+	WaitStateElementTypeExclusiveGateway             WaitStateElementType = "EXCLUSIVE_GATEWAY"
+	WaitStateElementTypeInclusiveGateway             WaitStateElementType = "INCLUSIVE_GATEWAY"
+	WaitStateElementTypeIntermediateCatchEvent       WaitStateElementType = "INTERMEDIATE_CATCH_EVENT"
+	WaitStateElementTypeIntermediateThrowEvent       WaitStateElementType = "INTERMEDIATE_THROW_EVENT"
+	WaitStateElementTypeManualTask                   WaitStateElementType = "MANUAL_TASK"
+	WaitStateElementTypeMultiInstanceBody            WaitStateElementType = "MULTI_INSTANCE_BODY"
+	WaitStateElementTypeParallelGateway              WaitStateElementType = "PARALLEL_GATEWAY"
+	WaitStateElementTypeProcess                      WaitStateElementType = "PROCESS"
+	WaitStateElementTypeReceiveTask                  WaitStateElementType = "RECEIVE_TASK"
+	WaitStateElementTypeScriptTask                   WaitStateElementType = "SCRIPT_TASK"
+	WaitStateElementTypeSendTask                     WaitStateElementType = "SEND_TASK"
+	WaitStateElementTypeSequenceFlow                 WaitStateElementType = "SEQUENCE_FLOW"
+	WaitStateElementTypeServiceTask                  WaitStateElementType = "SERVICE_TASK"
+	WaitStateElementTypeStartEvent                   WaitStateElementType = "START_EVENT"
+	WaitStateElementTypeSubProcess                   WaitStateElementType = "SUB_PROCESS"
+	WaitStateElementTypeTask                         WaitStateElementType = "TASK"
+	WaitStateElementTypeUnknown                      WaitStateElementType = "UNKNOWN"
+	WaitStateElementTypeUnspecified                  WaitStateElementType = "UNSPECIFIED"
+	WaitStateElementTypeUserTask                     WaitStateElementType = "USER_TASK"
+)
+
+var valuesOfWaitStateElementType = []string{"AD_HOC_SUB_PROCESS", "AD_HOC_SUB_PROCESS_INNER_INSTANCE", "BOUNDARY_EVENT", "BUSINESS_RULE_TASK", "CALL_ACTIVITY", "END_EVENT", "EVENT_BASED_GATEWAY", "EVENT_SUB_PROCESS", "EXCLUSIVE_GATEWAY", "INCLUSIVE_GATEWAY", "INTERMEDIATE_CATCH_EVENT", "INTERMEDIATE_THROW_EVENT", "MANUAL_TASK", "MULTI_INSTANCE_BODY", "PARALLEL_GATEWAY", "PROCESS", "RECEIVE_TASK", "SCRIPT_TASK", "SEND_TASK", "SEQUENCE_FLOW", "SERVICE_TASK", "START_EVENT", "SUB_PROCESS", "TASK", "UNKNOWN", "UNSPECIFIED", "USER_TASK"}
+
+// Valid reports whether the contract defines the value.
+func (v WaitStateElementType) Valid() bool {
+	return isEnumValue(valuesOfWaitStateElementType, string(v))
+}
+
+// WaitStateType: One of the values below.
+type WaitStateType string
+
+const (
+	WaitStateTypeJob       WaitStateType = "JOB"
+	WaitStateTypeMessage   WaitStateType = "MESSAGE"
+	WaitStateTypeUserTask  WaitStateType = "USER_TASK"
+	WaitStateTypeTimer     WaitStateType = "TIMER"
+	WaitStateTypeSignal    WaitStateType = "SIGNAL"
+	WaitStateTypeCondition WaitStateType = "CONDITION"
+)
+
+var valuesOfWaitStateType = []string{"JOB", "MESSAGE", "USER_TASK", "TIMER", "SIGNAL", "CONDITION"}
+
+// Valid reports whether the contract defines the value.
+func (v WaitStateType) Valid() bool { return isEnumValue(valuesOfWaitStateType, string(v)) }
 
 // WebappComponent: One of the values below.
 type WebappComponent string

@@ -4,9 +4,91 @@ package contract
 
 import (
 	"context"
+	"math"
 	"mime/multipart"
 	"time"
 )
+
+// GetAgentDefinitionInput is a request of getAgentDefinition.
+type GetAgentDefinitionInput struct {
+	AgentDefinitionKey AgentDefinitionKey
+}
+
+func (in *GetAgentDefinitionInput) decode(q *Request) error {
+	p := params{q: q}
+	in.AgentDefinitionKey = AgentDefinitionKey(p.pathKey("agentDefinitionKey"))
+	return p.err()
+}
+
+// SearchAgentDefinitionsInput is a request of searchAgentDefinitions.
+type SearchAgentDefinitionsInput struct {
+	Body AgentDefinitionSearchQuery
+}
+
+func (in *SearchAgentDefinitionsInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// CreateAgentInstanceInput is a request of createAgentInstance.
+type CreateAgentInstanceInput struct {
+	Body AgentInstanceCreationRequest
+}
+
+func (in *CreateAgentInstanceInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, true)
+	return p.err()
+}
+
+// GetAgentInstanceInput is a request of getAgentInstance.
+type GetAgentInstanceInput struct {
+	AgentInstanceKey AgentInstanceKey
+}
+
+func (in *GetAgentInstanceInput) decode(q *Request) error {
+	p := params{q: q}
+	in.AgentInstanceKey = AgentInstanceKey(p.pathKey("agentInstanceKey"))
+	return p.err()
+}
+
+// UpdateAgentInstanceInput is a request of updateAgentInstance.
+type UpdateAgentInstanceInput struct {
+	AgentInstanceKey AgentInstanceKey
+	Body             AgentInstanceUpdateRequest
+}
+
+func (in *UpdateAgentInstanceInput) decode(q *Request) error {
+	p := params{q: q}
+	in.AgentInstanceKey = AgentInstanceKey(p.pathKey("agentInstanceKey"))
+	p.body(&in.Body, true)
+	return p.err()
+}
+
+// SearchAgentInstancesInput is a request of searchAgentInstances.
+type SearchAgentInstancesInput struct {
+	Body AgentInstanceSearchQuery
+}
+
+func (in *SearchAgentInstancesInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// SearchAgentInstanceHistoryInput is a request of searchAgentInstanceHistory.
+type SearchAgentInstanceHistoryInput struct {
+	AgentInstanceKey AgentInstanceKey
+	Body             AgentInstanceHistorySearchQuery
+}
+
+func (in *SearchAgentInstanceHistoryInput) decode(q *Request) error {
+	p := params{q: q}
+	in.AgentInstanceKey = AgentInstanceKey(p.pathKey("agentInstanceKey"))
+	p.body(&in.Body, false)
+	return p.err()
+}
 
 // SearchAuditLogsInput is a request of searchAuditLogs.
 type SearchAuditLogsInput struct {
@@ -36,6 +118,17 @@ type GetAuthenticationInput struct {
 
 func (in *GetAuthenticationInput) decode(q *Request) error {
 	p := params{q: q}
+	return p.err()
+}
+
+// SearchOwnAuthorizationsInput is a request of searchOwnAuthorizations.
+type SearchOwnAuthorizationsInput struct {
+	Body AuthorizationSearchQuery
+}
+
+func (in *SearchOwnAuthorizationsInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
 	return p.err()
 }
 
@@ -93,6 +186,123 @@ type DeleteAuthorizationInput struct {
 func (in *DeleteAuthorizationInput) decode(q *Request) error {
 	p := params{q: q}
 	in.AuthorizationKey = AuthorizationKey(p.pathKey("authorizationKey"))
+	return p.err()
+}
+
+// TakeRuntimeBackupInput is a request of takeRuntimeBackup.
+type TakeRuntimeBackupInput struct {
+	Body TakeRuntimeBackupRequest
+}
+
+func (in *TakeRuntimeBackupInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// ListRuntimeBackupsInput is a request of listRuntimeBackups.
+type ListRuntimeBackupsInput struct {
+	Prefix Opt[string]
+}
+
+func (in *ListRuntimeBackupsInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Prefix = p.queryString("prefix", false, &stringRule14)
+	return p.err()
+}
+
+// GetRuntimeBackupStateInput is a request of getRuntimeBackupState.
+type GetRuntimeBackupStateInput struct {
+}
+
+func (in *GetRuntimeBackupStateInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// DeleteRuntimeBackupStateInput is a request of deleteRuntimeBackupState.
+type DeleteRuntimeBackupStateInput struct {
+}
+
+func (in *DeleteRuntimeBackupStateInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// SyncRuntimeBackupStateInput is a request of syncRuntimeBackupState.
+type SyncRuntimeBackupStateInput struct {
+}
+
+func (in *SyncRuntimeBackupStateInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// GetRuntimeBackupInput is a request of getRuntimeBackup.
+type GetRuntimeBackupInput struct {
+	BackupID int64
+}
+
+func (in *GetRuntimeBackupInput) decode(q *Request) error {
+	p := params{q: q}
+	in.BackupID = p.pathInteger("backupId", 1, math.MaxInt64)
+	return p.err()
+}
+
+// DeleteRuntimeBackupInput is a request of deleteRuntimeBackup.
+type DeleteRuntimeBackupInput struct {
+	BackupID int64
+}
+
+func (in *DeleteRuntimeBackupInput) decode(q *Request) error {
+	p := params{q: q}
+	in.BackupID = p.pathInteger("backupId", 1, math.MaxInt64)
+	return p.err()
+}
+
+// TakeHistoryBackupInput is a request of takeHistoryBackup.
+type TakeHistoryBackupInput struct {
+	Body TakeHistoryBackupRequest
+}
+
+func (in *TakeHistoryBackupInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, true)
+	return p.err()
+}
+
+// ListHistoryBackupsInput is a request of listHistoryBackups.
+type ListHistoryBackupsInput struct {
+	Prefix  Opt[string]
+	Verbose bool
+}
+
+func (in *ListHistoryBackupsInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Prefix = p.queryString("prefix", false, &stringRule14)
+	in.Verbose = p.queryBool("verbose", false).Or(true)
+	return p.err()
+}
+
+// GetHistoryBackupInput is a request of getHistoryBackup.
+type GetHistoryBackupInput struct {
+	BackupID int64
+}
+
+func (in *GetHistoryBackupInput) decode(q *Request) error {
+	p := params{q: q}
+	in.BackupID = p.pathInteger("backupId", 1, math.MaxInt64)
+	return p.err()
+}
+
+// DeleteHistoryBackupInput is a request of deleteHistoryBackup.
+type DeleteHistoryBackupInput struct {
+	BackupID int64
+}
+
+func (in *DeleteHistoryBackupInput) decode(q *Request) error {
+	p := params{q: q}
+	in.BackupID = p.pathInteger("backupId", 1, math.MaxInt64)
 	return p.err()
 }
 
@@ -200,7 +410,7 @@ type GetGlobalClusterVariableInput struct {
 
 func (in *GetGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathString("name", nil)
+	in.Name = p.pathString("name", &stringRule4)
 	return p.err()
 }
 
@@ -212,7 +422,7 @@ type UpdateGlobalClusterVariableInput struct {
 
 func (in *UpdateGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathString("name", nil)
+	in.Name = p.pathString("name", &stringRule4)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -224,7 +434,7 @@ type DeleteGlobalClusterVariableInput struct {
 
 func (in *DeleteGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathString("name", nil)
+	in.Name = p.pathString("name", &stringRule4)
 	return p.err()
 }
 
@@ -249,7 +459,7 @@ type CreateTenantClusterVariableInput struct {
 
 func (in *CreateTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -262,8 +472,8 @@ type GetTenantClusterVariableInput struct {
 
 func (in *GetTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.Name = p.pathString("name", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.Name = p.pathString("name", &stringRule4)
 	return p.err()
 }
 
@@ -276,8 +486,8 @@ type UpdateTenantClusterVariableInput struct {
 
 func (in *UpdateTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.Name = p.pathString("name", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.Name = p.pathString("name", &stringRule4)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -290,8 +500,8 @@ type DeleteTenantClusterVariableInput struct {
 
 func (in *DeleteTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.Name = p.pathString("name", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.Name = p.pathString("name", &stringRule4)
 	return p.err()
 }
 
@@ -379,7 +589,7 @@ type GetDecisionInstanceInput struct {
 
 func (in *GetDecisionInstanceInput) decode(q *Request) error {
 	p := params{q: q}
-	in.DecisionEvaluationInstanceKey = p.pathString("decisionEvaluationInstanceKey", &stringRule5)
+	in.DecisionEvaluationInstanceKey = p.pathString("decisionEvaluationInstanceKey", &stringRule11)
 	return p.err()
 }
 
@@ -537,6 +747,17 @@ func (in *ActivateAdHocSubProcessActivitiesInput) decode(q *Request) error {
 	return p.err()
 }
 
+// SearchElementInstanceWaitStatesInput is a request of searchElementInstanceWaitStates.
+type SearchElementInstanceWaitStatesInput struct {
+	Body ElementInstanceWaitStateQuery
+}
+
+func (in *SearchElementInstanceWaitStatesInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
+	return p.err()
+}
+
 // SearchElementInstancesInput is a request of searchElementInstances.
 type SearchElementInstancesInput struct {
 	Body ElementInstanceSearchQuery
@@ -585,6 +806,35 @@ func (in *CreateElementInstanceVariablesInput) decode(q *Request) error {
 	return p.err()
 }
 
+// GetExportingStatusInput is a request of getExportingStatus.
+type GetExportingStatusInput struct {
+}
+
+func (in *GetExportingStatusInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// PauseExportingInput is a request of pauseExporting.
+type PauseExportingInput struct {
+	Soft bool
+}
+
+func (in *PauseExportingInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Soft = p.queryBool("soft", false).Or(false)
+	return p.err()
+}
+
+// ResumeExportingInput is a request of resumeExporting.
+type ResumeExportingInput struct {
+}
+
+func (in *ResumeExportingInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
 // EvaluateExpressionInput is a request of evaluateExpression.
 type EvaluateExpressionInput struct {
 	Body ExpressionEvaluationRequest
@@ -593,6 +843,17 @@ type EvaluateExpressionInput struct {
 func (in *EvaluateExpressionInput) decode(q *Request) error {
 	p := params{q: q}
 	p.body(&in.Body, true)
+	return p.err()
+}
+
+// GetFormByKeyInput is a request of getFormByKey.
+type GetFormByKeyInput struct {
+	FormKey FormKey
+}
+
+func (in *GetFormByKeyInput) decode(q *Request) error {
+	p := params{q: q}
+	in.FormKey = FormKey(p.pathKey("formKey"))
 	return p.err()
 }
 
@@ -614,7 +875,7 @@ type GetGlobalTaskListenerInput struct {
 
 func (in *GetGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", nil)
+	in.ID = p.pathString("id", &stringRule10)
 	return p.err()
 }
 
@@ -626,7 +887,7 @@ type UpdateGlobalTaskListenerInput struct {
 
 func (in *UpdateGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", nil)
+	in.ID = p.pathString("id", &stringRule10)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -638,7 +899,7 @@ type DeleteGlobalTaskListenerInput struct {
 
 func (in *DeleteGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", nil)
+	in.ID = p.pathString("id", &stringRule10)
 	return p.err()
 }
 
@@ -682,7 +943,7 @@ type GetGroupInput struct {
 
 func (in *GetGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	return p.err()
 }
 
@@ -694,7 +955,7 @@ type UpdateGroupInput struct {
 
 func (in *UpdateGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -706,7 +967,7 @@ type DeleteGroupInput struct {
 
 func (in *DeleteGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	return p.err()
 }
 
@@ -718,7 +979,7 @@ type SearchClientsForGroupInput struct {
 
 func (in *SearchClientsForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -731,8 +992,8 @@ type AssignClientToGroupInput struct {
 
 func (in *AssignClientToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
-	in.ClientID = p.pathString("clientId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.ClientID = p.pathString("clientId", &stringRule7)
 	return p.err()
 }
 
@@ -744,8 +1005,8 @@ type UnassignClientFromGroupInput struct {
 
 func (in *UnassignClientFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
-	in.ClientID = p.pathString("clientId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.ClientID = p.pathString("clientId", &stringRule7)
 	return p.err()
 }
 
@@ -757,7 +1018,7 @@ type SearchMappingRulesForGroupInput struct {
 
 func (in *SearchMappingRulesForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -770,8 +1031,8 @@ type AssignMappingRuleToGroupInput struct {
 
 func (in *AssignMappingRuleToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	return p.err()
 }
 
@@ -783,8 +1044,8 @@ type UnassignMappingRuleFromGroupInput struct {
 
 func (in *UnassignMappingRuleFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	return p.err()
 }
 
@@ -796,7 +1057,7 @@ type SearchRolesForGroupInput struct {
 
 func (in *SearchRolesForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -809,7 +1070,7 @@ type SearchUsersForGroupInput struct {
 
 func (in *SearchUsersForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -822,8 +1083,8 @@ type AssignUserToGroupInput struct {
 
 func (in *AssignUserToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
-	in.Username = p.pathString("username", &stringRule3)
+	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.Username = p.pathString("username", &stringRule7)
 	return p.err()
 }
 
@@ -835,8 +1096,8 @@ type UnassignUserFromGroupInput struct {
 
 func (in *UnassignUserFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", nil)
-	in.Username = p.pathString("username", &stringRule3)
+	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.Username = p.pathString("username", &stringRule7)
 	return p.err()
 }
 
@@ -971,6 +1232,17 @@ func (in *FailJobInput) decode(q *Request) error {
 	return p.err()
 }
 
+// UpdateJobsBatchOperationInput is a request of updateJobsBatchOperation.
+type UpdateJobsBatchOperationInput struct {
+	Body JobBatchUpdateRequest
+}
+
+func (in *UpdateJobsBatchOperationInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, true)
+	return p.err()
+}
+
 // GetGlobalJobStatisticsInput is a request of getGlobalJobStatistics.
 type GetGlobalJobStatisticsInput struct {
 	From    time.Time
@@ -1069,7 +1341,7 @@ type UpdateMappingRuleInput struct {
 
 func (in *UpdateMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1081,7 +1353,7 @@ type DeleteMappingRuleInput struct {
 
 func (in *DeleteMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	return p.err()
 }
 
@@ -1092,7 +1364,7 @@ type GetMappingRuleInput struct {
 
 func (in *GetMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	return p.err()
 }
 
@@ -1197,6 +1469,19 @@ func (in *GetProcessDefinitionStatisticsInput) decode(q *Request) error {
 	return p.err()
 }
 
+// SearchProcessDefinitionVariableNamesInput is a request of searchProcessDefinitionVariableNames.
+type SearchProcessDefinitionVariableNamesInput struct {
+	ProcessDefinitionKey ProcessDefinitionKey
+	Body                 ProcessDefinitionVariableNameSearchQuery
+}
+
+func (in *SearchProcessDefinitionVariableNamesInput) decode(q *Request) error {
+	p := params{q: q}
+	in.ProcessDefinitionKey = ProcessDefinitionKey(p.pathKey("processDefinitionKey"))
+	p.body(&in.Body, false)
+	return p.err()
+}
+
 // GetProcessDefinitionXMLInput is a request of getProcessDefinitionXML.
 type GetProcessDefinitionXMLInput struct {
 	ProcessDefinitionKey ProcessDefinitionKey
@@ -1285,6 +1570,17 @@ func (in *ModifyProcessInstancesBatchOperationInput) decode(q *Request) error {
 	return p.err()
 }
 
+// ResumeProcessInstancesBatchOperationInput is a request of resumeProcessInstancesBatchOperation.
+type ResumeProcessInstancesBatchOperationInput struct {
+	Body ProcessInstanceResumptionBatchOperationRequest
+}
+
+func (in *ResumeProcessInstancesBatchOperationInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, true)
+	return p.err()
+}
+
 // SearchProcessInstancesInput is a request of searchProcessInstances.
 type SearchProcessInstancesInput struct {
 	Body ProcessInstanceSearchQuery
@@ -1296,6 +1592,17 @@ func (in *SearchProcessInstancesInput) decode(q *Request) error {
 	return p.err()
 }
 
+// SuspendProcessInstancesBatchOperationInput is a request of suspendProcessInstancesBatchOperation.
+type SuspendProcessInstancesBatchOperationInput struct {
+	Body ProcessInstanceSuspensionBatchOperationRequest
+}
+
+func (in *SuspendProcessInstancesBatchOperationInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, true)
+	return p.err()
+}
+
 // GetProcessInstanceInput is a request of getProcessInstance.
 type GetProcessInstanceInput struct {
 	ProcessInstanceKey ProcessInstanceKey
@@ -1304,6 +1611,19 @@ type GetProcessInstanceInput struct {
 func (in *GetProcessInstanceInput) decode(q *Request) error {
 	p := params{q: q}
 	in.ProcessInstanceKey = ProcessInstanceKey(p.pathKey("processInstanceKey"))
+	return p.err()
+}
+
+// AssignProcessInstanceBusinessIDInput is a request of assignProcessInstanceBusinessId.
+type AssignProcessInstanceBusinessIDInput struct {
+	ProcessInstanceKey ProcessInstanceKey
+	Body               ProcessInstanceBusinessIDAssignmentInstruction
+}
+
+func (in *AssignProcessInstanceBusinessIDInput) decode(q *Request) error {
+	p := params{q: q}
+	in.ProcessInstanceKey = ProcessInstanceKey(p.pathKey("processInstanceKey"))
+	p.body(&in.Body, true)
 	return p.err()
 }
 
@@ -1394,6 +1714,19 @@ func (in *ModifyProcessInstanceInput) decode(q *Request) error {
 	return p.err()
 }
 
+// ResumeProcessInstanceInput is a request of resumeProcessInstance.
+type ResumeProcessInstanceInput struct {
+	ProcessInstanceKey ProcessInstanceKey
+	Body               ResumeProcessInstanceRequest
+}
+
+func (in *ResumeProcessInstanceInput) decode(q *Request) error {
+	p := params{q: q}
+	in.ProcessInstanceKey = ProcessInstanceKey(p.pathKey("processInstanceKey"))
+	p.body(&in.Body, false)
+	return p.err()
+}
+
 // GetProcessInstanceSequenceFlowsInput is a request of getProcessInstanceSequenceFlows.
 type GetProcessInstanceSequenceFlowsInput struct {
 	ProcessInstanceKey ProcessInstanceKey
@@ -1416,6 +1749,41 @@ func (in *GetProcessInstanceStatisticsInput) decode(q *Request) error {
 	return p.err()
 }
 
+// GetProcessInstanceWaitStateStatisticsInput is a request of getProcessInstanceWaitStateStatistics.
+type GetProcessInstanceWaitStateStatisticsInput struct {
+	ProcessInstanceKey ProcessInstanceKey
+}
+
+func (in *GetProcessInstanceWaitStateStatisticsInput) decode(q *Request) error {
+	p := params{q: q}
+	in.ProcessInstanceKey = ProcessInstanceKey(p.pathKey("processInstanceKey"))
+	return p.err()
+}
+
+// SuspendProcessInstanceInput is a request of suspendProcessInstance.
+type SuspendProcessInstanceInput struct {
+	ProcessInstanceKey ProcessInstanceKey
+	Body               SuspendProcessInstanceRequest
+}
+
+func (in *SuspendProcessInstanceInput) decode(q *Request) error {
+	p := params{q: q}
+	in.ProcessInstanceKey = ProcessInstanceKey(p.pathKey("processInstanceKey"))
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// SearchResourcesInput is a request of searchResources.
+type SearchResourcesInput struct {
+	Body ResourceSearchQuery
+}
+
+func (in *SearchResourcesInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
+	return p.err()
+}
+
 // GetResourceInput is a request of getResource.
 type GetResourceInput struct {
 	ResourceKey ResourceKey
@@ -1433,6 +1801,17 @@ type GetResourceContentInput struct {
 }
 
 func (in *GetResourceContentInput) decode(q *Request) error {
+	p := params{q: q}
+	in.ResourceKey = ResourceKey(p.pathKey("resourceKey"))
+	return p.err()
+}
+
+// GetResourceContentBinaryInput is a request of getResourceContentBinary.
+type GetResourceContentBinaryInput struct {
+	ResourceKey ResourceKey
+}
+
+func (in *GetResourceContentBinaryInput) decode(q *Request) error {
 	p := params{q: q}
 	in.ResourceKey = ResourceKey(p.pathKey("resourceKey"))
 	return p.err()
@@ -1480,7 +1859,7 @@ type GetRoleInput struct {
 
 func (in *GetRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	return p.err()
 }
 
@@ -1492,7 +1871,7 @@ type UpdateRoleInput struct {
 
 func (in *UpdateRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -1504,7 +1883,7 @@ type DeleteRoleInput struct {
 
 func (in *DeleteRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	return p.err()
 }
 
@@ -1516,7 +1895,7 @@ type SearchClientsForRoleInput struct {
 
 func (in *SearchClientsForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1529,8 +1908,8 @@ type AssignRoleToClientInput struct {
 
 func (in *AssignRoleToClientInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
-	in.ClientID = p.pathString("clientId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.ClientID = p.pathString("clientId", &stringRule7)
 	return p.err()
 }
 
@@ -1542,8 +1921,8 @@ type UnassignRoleFromClientInput struct {
 
 func (in *UnassignRoleFromClientInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
-	in.ClientID = p.pathString("clientId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.ClientID = p.pathString("clientId", &stringRule7)
 	return p.err()
 }
 
@@ -1555,7 +1934,7 @@ type SearchGroupsForRoleInput struct {
 
 func (in *SearchGroupsForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1568,8 +1947,8 @@ type AssignRoleToGroupInput struct {
 
 func (in *AssignRoleToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
-	in.GroupID = p.pathString("groupId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	return p.err()
 }
 
@@ -1581,8 +1960,8 @@ type UnassignRoleFromGroupInput struct {
 
 func (in *UnassignRoleFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
-	in.GroupID = p.pathString("groupId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	return p.err()
 }
 
@@ -1594,7 +1973,7 @@ type SearchMappingRulesForRoleInput struct {
 
 func (in *SearchMappingRulesForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1607,8 +1986,8 @@ type AssignRoleToMappingRuleInput struct {
 
 func (in *AssignRoleToMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	return p.err()
 }
 
@@ -1620,8 +1999,8 @@ type UnassignRoleFromMappingRuleInput struct {
 
 func (in *UnassignRoleFromMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	return p.err()
 }
 
@@ -1633,7 +2012,7 @@ type SearchUsersForRoleInput struct {
 
 func (in *SearchUsersForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1646,8 +2025,8 @@ type AssignRoleToUserInput struct {
 
 func (in *AssignRoleToUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
-	in.Username = p.pathString("username", &stringRule3)
+	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.Username = p.pathString("username", &stringRule7)
 	return p.err()
 }
 
@@ -1659,8 +2038,30 @@ type UnassignRoleFromUserInput struct {
 
 func (in *UnassignRoleFromUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", nil)
-	in.Username = p.pathString("username", &stringRule3)
+	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.Username = p.pathString("username", &stringRule7)
+	return p.err()
+}
+
+// ResolveSecretsInput is a request of resolveSecrets.
+type ResolveSecretsInput struct {
+	Body SecretResolveRequest
+}
+
+func (in *ResolveSecretsInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, true)
+	return p.err()
+}
+
+// ListSecretsInput is a request of listSecrets.
+type ListSecretsInput struct {
+	Body SecretListRequest
+}
+
+func (in *ListSecretsInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
 	return p.err()
 }
 
@@ -1707,7 +2108,7 @@ func (in *GetUsageMetricsInput) decode(q *Request) error {
 	p := params{q: q}
 	in.StartTime = p.queryTime("startTime", true).Value()
 	in.EndTime = p.queryTime("endTime", true).Value()
-	in.TenantID = p.queryString("tenantId", false, &stringRule3)
+	in.TenantID = p.queryString("tenantId", false, &stringRule7)
 	in.WithTenants = p.queryBool("withTenants", false).Or(false)
 	return p.err()
 }
@@ -1750,7 +2151,7 @@ type GetTenantInput struct {
 
 func (in *GetTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	return p.err()
 }
 
@@ -1762,7 +2163,7 @@ type UpdateTenantInput struct {
 
 func (in *UpdateTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -1774,7 +2175,7 @@ type DeleteTenantInput struct {
 
 func (in *DeleteTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	return p.err()
 }
 
@@ -1786,7 +2187,7 @@ type SearchClientsForTenantInput struct {
 
 func (in *SearchClientsForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1799,8 +2200,8 @@ type AssignClientToTenantInput struct {
 
 func (in *AssignClientToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.ClientID = p.pathString("clientId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.ClientID = p.pathString("clientId", &stringRule7)
 	return p.err()
 }
 
@@ -1812,8 +2213,8 @@ type UnassignClientFromTenantInput struct {
 
 func (in *UnassignClientFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.ClientID = p.pathString("clientId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.ClientID = p.pathString("clientId", &stringRule7)
 	return p.err()
 }
 
@@ -1825,7 +2226,7 @@ type SearchGroupIDsForTenantInput struct {
 
 func (in *SearchGroupIDsForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1838,8 +2239,8 @@ type AssignGroupToTenantInput struct {
 
 func (in *AssignGroupToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.GroupID = p.pathString("groupId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	return p.err()
 }
 
@@ -1851,8 +2252,8 @@ type UnassignGroupFromTenantInput struct {
 
 func (in *UnassignGroupFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.GroupID = p.pathString("groupId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule4)
 	return p.err()
 }
 
@@ -1864,7 +2265,7 @@ type SearchMappingRulesForTenantInput struct {
 
 func (in *SearchMappingRulesForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1877,8 +2278,8 @@ type AssignMappingRuleToTenantInput struct {
 
 func (in *AssignMappingRuleToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	return p.err()
 }
 
@@ -1890,8 +2291,8 @@ type UnassignMappingRuleFromTenantInput struct {
 
 func (in *UnassignMappingRuleFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.MappingRuleID = p.pathString("mappingRuleId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
 	return p.err()
 }
 
@@ -1903,7 +2304,7 @@ type SearchRolesForTenantInput struct {
 
 func (in *SearchRolesForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1916,8 +2317,8 @@ type AssignRoleToTenantInput struct {
 
 func (in *AssignRoleToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.RoleID = p.pathString("roleId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	return p.err()
 }
 
@@ -1929,8 +2330,8 @@ type UnassignRoleFromTenantInput struct {
 
 func (in *UnassignRoleFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.RoleID = p.pathString("roleId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule7)
 	return p.err()
 }
 
@@ -1942,7 +2343,7 @@ type SearchUsersForTenantInput struct {
 
 func (in *SearchUsersForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1955,8 +2356,8 @@ type AssignUserToTenantInput struct {
 
 func (in *AssignUserToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.Username = p.pathString("username", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.Username = p.pathString("username", &stringRule7)
 	return p.err()
 }
 
@@ -1968,8 +2369,8 @@ type UnassignUserFromTenantInput struct {
 
 func (in *UnassignUserFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule3)
-	in.Username = p.pathString("username", &stringRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.Username = p.pathString("username", &stringRule7)
 	return p.err()
 }
 
@@ -1978,6 +2379,257 @@ type GetTopologyInput struct {
 }
 
 func (in *GetTopologyInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// ChangeClusterModeInput is a request of changeClusterMode.
+type ChangeClusterModeInput struct {
+	Mode   Mode
+	DryRun bool
+}
+
+func (in *ChangeClusterModeInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Mode = queryEnum[Mode](&p, "mode", true, valuesOfMode).Value()
+	in.DryRun = p.queryBool("dryRun", false).Or(false)
+	return p.err()
+}
+
+// RestoreInput is a request of restore.
+type RestoreInput struct {
+	DryRun bool
+	Body   RestoreRequest
+}
+
+func (in *RestoreInput) decode(q *Request) error {
+	p := params{q: q}
+	in.DryRun = p.queryBool("dryRun", false).Or(false)
+	p.body(&in.Body, true)
+	return p.err()
+}
+
+// GetRestoreStatusInput is a request of getRestoreStatus.
+type GetRestoreStatusInput struct {
+}
+
+func (in *GetRestoreStatusInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// GetClusterExportingStatusInput is a request of getClusterExportingStatus.
+type GetClusterExportingStatusInput struct {
+}
+
+func (in *GetClusterExportingStatusInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// PauseClusterExportingInput is a request of pauseClusterExporting.
+type PauseClusterExportingInput struct {
+	Soft bool
+}
+
+func (in *PauseClusterExportingInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Soft = p.queryBool("soft", false).Or(false)
+	return p.err()
+}
+
+// ResumeClusterExportingInput is a request of resumeClusterExporting.
+type ResumeClusterExportingInput struct {
+}
+
+func (in *ResumeClusterExportingInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// TakeRuntimeBackupAsClusterAdminInput is a request of takeRuntimeBackupAsClusterAdmin.
+type TakeRuntimeBackupAsClusterAdminInput struct {
+	PhysicalTenantID Opt[string]
+	Body             TakeRuntimeBackupRequest
+}
+
+func (in *TakeRuntimeBackupAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// ListRuntimeBackupsAsClusterAdminInput is a request of listRuntimeBackupsAsClusterAdmin.
+type ListRuntimeBackupsAsClusterAdminInput struct {
+	PhysicalTenantID Opt[string]
+	Prefix           Opt[string]
+}
+
+func (in *ListRuntimeBackupsAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	in.Prefix = p.queryString("prefix", false, &stringRule14)
+	return p.err()
+}
+
+// GetRuntimeBackupStateAsClusterAdminInput is a request of getRuntimeBackupStateAsClusterAdmin.
+type GetRuntimeBackupStateAsClusterAdminInput struct {
+	PhysicalTenantID Opt[string]
+}
+
+func (in *GetRuntimeBackupStateAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	return p.err()
+}
+
+// DeleteRuntimeBackupStateAsClusterAdminInput is a request of deleteRuntimeBackupStateAsClusterAdmin.
+type DeleteRuntimeBackupStateAsClusterAdminInput struct {
+	PhysicalTenantID Opt[string]
+}
+
+func (in *DeleteRuntimeBackupStateAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	return p.err()
+}
+
+// SyncRuntimeBackupStateAsClusterAdminInput is a request of syncRuntimeBackupStateAsClusterAdmin.
+type SyncRuntimeBackupStateAsClusterAdminInput struct {
+	PhysicalTenantID Opt[string]
+}
+
+func (in *SyncRuntimeBackupStateAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	return p.err()
+}
+
+// GetRuntimeBackupAsClusterAdminInput is a request of getRuntimeBackupAsClusterAdmin.
+type GetRuntimeBackupAsClusterAdminInput struct {
+	BackupID         int64
+	PhysicalTenantID Opt[string]
+}
+
+func (in *GetRuntimeBackupAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.BackupID = p.pathInteger("backupId", 1, math.MaxInt64)
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	return p.err()
+}
+
+// DeleteRuntimeBackupAsClusterAdminInput is a request of deleteRuntimeBackupAsClusterAdmin.
+type DeleteRuntimeBackupAsClusterAdminInput struct {
+	BackupID         int64
+	PhysicalTenantID Opt[string]
+}
+
+func (in *DeleteRuntimeBackupAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.BackupID = p.pathInteger("backupId", 1, math.MaxInt64)
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	return p.err()
+}
+
+// TakeHistoryBackupAsClusterAdminInput is a request of takeHistoryBackupAsClusterAdmin.
+type TakeHistoryBackupAsClusterAdminInput struct {
+	PhysicalTenantID Opt[string]
+	Body             TakeHistoryBackupRequest
+}
+
+func (in *TakeHistoryBackupAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	p.body(&in.Body, true)
+	return p.err()
+}
+
+// ListHistoryBackupsAsClusterAdminInput is a request of listHistoryBackupsAsClusterAdmin.
+type ListHistoryBackupsAsClusterAdminInput struct {
+	PhysicalTenantID Opt[string]
+	Prefix           Opt[string]
+	Verbose          bool
+}
+
+func (in *ListHistoryBackupsAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	in.Prefix = p.queryString("prefix", false, &stringRule14)
+	in.Verbose = p.queryBool("verbose", false).Or(true)
+	return p.err()
+}
+
+// GetHistoryBackupAsClusterAdminInput is a request of getHistoryBackupAsClusterAdmin.
+type GetHistoryBackupAsClusterAdminInput struct {
+	BackupID         int64
+	PhysicalTenantID Opt[string]
+}
+
+func (in *GetHistoryBackupAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.BackupID = p.pathInteger("backupId", 1, math.MaxInt64)
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	return p.err()
+}
+
+// DeleteHistoryBackupAsClusterAdminInput is a request of deleteHistoryBackupAsClusterAdmin.
+type DeleteHistoryBackupAsClusterAdminInput struct {
+	BackupID         int64
+	PhysicalTenantID Opt[string]
+}
+
+func (in *DeleteHistoryBackupAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.BackupID = p.pathInteger("backupId", 1, math.MaxInt64)
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	return p.err()
+}
+
+// ChangeClusterModeAsClusterAdminInput is a request of changeClusterModeAsClusterAdmin.
+type ChangeClusterModeAsClusterAdminInput struct {
+	Mode             Mode
+	PhysicalTenantID Opt[string]
+	DryRun           bool
+}
+
+func (in *ChangeClusterModeAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Mode = queryEnum[Mode](&p, "mode", true, valuesOfMode).Value()
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	in.DryRun = p.queryBool("dryRun", false).Or(false)
+	return p.err()
+}
+
+// RestoreAsClusterAdminInput is a request of restoreAsClusterAdmin.
+type RestoreAsClusterAdminInput struct {
+	PhysicalTenantID Opt[string]
+	DryRun           bool
+	Body             ClusterRestoreRequest
+}
+
+func (in *RestoreAsClusterAdminInput) decode(q *Request) error {
+	p := params{q: q}
+	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
+	in.DryRun = p.queryBool("dryRun", false).Or(false)
+	p.body(&in.Body, true)
+	return p.err()
+}
+
+// GetClusterStatusInput is a request of getClusterStatus.
+type GetClusterStatusInput struct {
+}
+
+func (in *GetClusterStatusInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// GetClusterTopologyInput is a request of getClusterTopology.
+type GetClusterTopologyInput struct {
+}
+
+func (in *GetClusterTopologyInput) decode(q *Request) error {
 	p := params{q: q}
 	return p.err()
 }
@@ -2011,7 +2663,7 @@ type GetUserInput struct {
 
 func (in *GetUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathString("username", &stringRule3)
+	in.Username = p.pathString("username", &stringRule7)
 	return p.err()
 }
 
@@ -2023,7 +2675,7 @@ type UpdateUserInput struct {
 
 func (in *UpdateUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathString("username", &stringRule3)
+	in.Username = p.pathString("username", &stringRule7)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -2035,7 +2687,7 @@ type DeleteUserInput struct {
 
 func (in *DeleteUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathString("username", &stringRule3)
+	in.Username = p.pathString("username", &stringRule7)
 	return p.err()
 }
 
@@ -2189,14 +2841,74 @@ func (in *GetVariableInput) decode(q *Request) error {
 	return p.err()
 }
 
+// TriggerClusterRebalanceInput is a request of triggerClusterRebalance.
+type TriggerClusterRebalanceInput struct {
+	DryRun bool
+	Body   ClusterRebalanceRequest
+}
+
+func (in *TriggerClusterRebalanceInput) decode(q *Request) error {
+	p := params{q: q}
+	in.DryRun = p.queryBool("dryRun", false).Or(false)
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// GetClusterRebalanceInput is a request of getClusterRebalance.
+type GetClusterRebalanceInput struct {
+}
+
+func (in *GetClusterRebalanceInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// CancelClusterRebalanceInput is a request of cancelClusterRebalance.
+type CancelClusterRebalanceInput struct {
+}
+
+func (in *CancelClusterRebalanceInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
+// GetClusterUpgradeStatusInput is a request of getClusterUpgradeStatus.
+type GetClusterUpgradeStatusInput struct {
+}
+
+func (in *GetClusterUpgradeStatusInput) decode(q *Request) error {
+	p := params{q: q}
+	return p.err()
+}
+
 // Handlers holds a function for every operation. A nil function means not implemented.
 type Handlers struct {
+	// GetAgentDefinition returns the agent that one element of a process version declares.
+	GetAgentDefinition func(ctx context.Context, in *GetAgentDefinitionInput) (*AgentDefinitionResult, error)
+	// SearchAgentDefinitions finds the agents that deployed processes declare.
+	SearchAgentDefinitions func(ctx context.Context, in *SearchAgentDefinitionsInput) (*AgentDefinitionSearchQueryResult, error)
+	// CreateAgentInstance records the start of an agent on an active element instance. It needs that element instance's job
+	// with its current lease, and a CONFIGURATION history item with model, provider and system prompt.
+	CreateAgentInstance func(ctx context.Context, in *CreateAgentInstanceInput) (*AgentInstanceCreationResult, error)
+	// GetAgentInstance returns the status, configuration and usage of an agent.
+	GetAgentInstance func(ctx context.Context, in *GetAgentInstanceInput) (*AgentInstanceResult, error)
+	// UpdateAgentInstance sets an agent's status and appends history items. The items are pending until the job completes
+	// under the same lease.
+	UpdateAgentInstance func(ctx context.Context, in *UpdateAgentInstanceInput) (*AgentInstanceUpdateResult, error)
+	// SearchAgentInstances finds running and completed agents.
+	SearchAgentInstances func(ctx context.Context, in *SearchAgentInstancesInput) (*AgentInstanceSearchQueryResult, error)
+	// SearchAgentInstanceHistory finds the items of an agent's conversation. Without a commitStatus filter it returns only
+	// committed items.
+	SearchAgentInstanceHistory func(ctx context.Context, in *SearchAgentInstanceHistoryInput) (*AgentInstanceHistorySearchQueryResult, error)
 	// SearchAuditLogs finds audit log entries. Each records an actor, an operation, an entity, a time and a result.
 	SearchAuditLogs func(ctx context.Context, in *SearchAuditLogsInput) (*AuditLogSearchQueryResult, error)
 	// GetAuditLog returns one entry of the audit log.
 	GetAuditLog func(ctx context.Context, in *GetAuditLogInput) (*AuditLogResult, error)
 	// GetAuthentication returns the authenticated user with their groups, roles, tenants and authorized components.
 	GetAuthentication func(ctx context.Context, in *GetAuthenticationInput) (*CamundaUserResult, error)
+	// SearchOwnAuthorizations finds the authorizations that the caller holds directly or through a group, role or mapping
+	// rule. It needs no permission.
+	SearchOwnAuthorizations func(ctx context.Context, in *SearchOwnAuthorizationsInput) (*OwnAuthorizationSearchResult, error)
 	// CreateAuthorization grants an owner permissions on a resource, or on all resources that share a property.
 	CreateAuthorization func(ctx context.Context, in *CreateAuthorizationInput) (*AuthorizationCreateResult, error)
 	// SearchAuthorizations finds authorizations by owner and by resource.
@@ -2207,6 +2919,30 @@ type Handlers struct {
 	GetAuthorization func(ctx context.Context, in *GetAuthorizationInput) (*AuthorizationResult, error)
 	// DeleteAuthorization deletes an authorization. It no longer applies from the next request on.
 	DeleteAuthorization func(ctx context.Context, in *DeleteAuthorizationInput) error
+	// TakeRuntimeBackup starts a backup. Its id must be higher than that of every runtime backup. Tutti's backups always
+	// contain both state and history.
+	TakeRuntimeBackup func(ctx context.Context, in *TakeRuntimeBackupInput) (*TakeRuntimeBackupResponse, error)
+	// ListRuntimeBackups returns the runtime backups, newest first.
+	ListRuntimeBackups func(ctx context.Context, in *ListRuntimeBackupsInput) (*ListRuntimeBackupsResult, error)
+	// GetRuntimeBackupState returns the position of each partition in the newest backup.
+	GetRuntimeBackupState func(ctx context.Context, in *GetRuntimeBackupStateInput) (*RuntimeBackupState, error)
+	// DeleteRuntimeBackupState resets the backup state. It deletes no backup.
+	DeleteRuntimeBackupState func(ctx context.Context, in *DeleteRuntimeBackupStateInput) error
+	// SyncRuntimeBackupState reads the backup state again from the stored backups and returns it.
+	SyncRuntimeBackupState func(ctx context.Context, in *SyncRuntimeBackupStateInput) (*RuntimeBackupState, error)
+	// GetRuntimeBackup returns the status of a runtime backup.
+	GetRuntimeBackup func(ctx context.Context, in *GetRuntimeBackupInput) (*BackupInfo, error)
+	// DeleteRuntimeBackup deletes a runtime backup. A history backup with the same id is kept.
+	DeleteRuntimeBackup func(ctx context.Context, in *DeleteRuntimeBackupInput) error
+	// TakeHistoryBackup starts a backup under an id that no history backup has. Tutti's backups always contain both state
+	// and history.
+	TakeHistoryBackup func(ctx context.Context, in *TakeHistoryBackupInput) (*TakeHistoryBackupResponse, error)
+	// ListHistoryBackups returns the history backups, newest first.
+	ListHistoryBackups func(ctx context.Context, in *ListHistoryBackupsInput) (*ListHistoryBackupsResult, error)
+	// GetHistoryBackup returns the status of a history backup.
+	GetHistoryBackup func(ctx context.Context, in *GetHistoryBackupInput) (*HistoryBackupInfo, error)
+	// DeleteHistoryBackup deletes a history backup. A runtime backup with the same id is kept.
+	DeleteHistoryBackup func(ctx context.Context, in *DeleteHistoryBackupInput) error
 	// SearchBatchOperationItems finds the items of batch operations, with the outcome of each.
 	SearchBatchOperationItems func(ctx context.Context, in *SearchBatchOperationItemsInput) (*BatchOperationItemSearchQueryResult, error)
 	// SearchBatchOperations finds batch operations, with their progress.
@@ -2285,6 +3021,9 @@ type Handlers struct {
 	CreateDocumentLink func(ctx context.Context, in *CreateDocumentLinkInput) (*DocumentLink, error)
 	// ActivateAdHocSubProcessActivities starts elements inside a running ad-hoc sub-process, each with its own variables.
 	ActivateAdHocSubProcessActivities func(ctx context.Context, in *ActivateAdHocSubProcessActivitiesInput) error
+	// SearchElementInstanceWaitStates finds the jobs, user tasks, messages, timers, signals and conditions that active
+	// element instances wait for. Boundary events and gateways are not included.
+	SearchElementInstanceWaitStates func(ctx context.Context, in *SearchElementInstanceWaitStatesInput) (*ElementInstanceWaitStateQueryResult, error)
 	// SearchElementInstances finds active and finished instances of activities, events and gateways.
 	SearchElementInstances func(ctx context.Context, in *SearchElementInstancesInput) (*ElementInstanceSearchQueryResult, error)
 	// GetElementInstance returns one element instance.
@@ -2295,9 +3034,17 @@ type Handlers struct {
 	// CreateElementInstanceVariables creates or updates variables. Each is written to the nearest scope that defines it, or
 	// else to the process instance. With local set, all are written to the given scope.
 	CreateElementInstanceVariables func(ctx context.Context, in *CreateElementInstanceVariablesInput) error
+	// GetExportingStatus returns whether exporting is paused.
+	GetExportingStatus func(ctx context.Context, in *GetExportingStatusInput) (*ExportingStatusResponse, error)
+	// PauseExporting pauses exporting until it is resumed. On Tutti, searches stay current.
+	PauseExporting func(ctx context.Context, in *PauseExportingInput) error
+	// ResumeExporting resumes exporting after a pause.
+	ResumeExporting func(ctx context.Context, in *ResumeExportingInput) error
 	// EvaluateExpression evaluates a FEEL expression with the given variables and the cluster variables of the tenant.
 	// Nothing is changed.
 	EvaluateExpression func(ctx context.Context, in *EvaluateExpressionInput) (*ExpressionEvaluationResult, error)
+	// GetFormByKey returns a version of a form with its schema.
+	GetFormByKey func(ctx context.Context, in *GetFormByKeyInput) (*FormResult, error)
 	// CreateGlobalTaskListener adds a listener whose jobs are created on events of every user task.
 	CreateGlobalTaskListener func(ctx context.Context, in *CreateGlobalTaskListenerInput) (*GlobalTaskListenerResult, error)
 	// GetGlobalTaskListener returns one global task listener.
@@ -2363,6 +3110,8 @@ type Handlers struct {
 	// FailJob reports a job as failed. With retries left it can be activated again after the backoff; otherwise an incident
 	// is raised.
 	FailJob func(ctx context.Context, in *FailJobInput) error
+	// UpdateJobsBatchOperation starts a batch operation that applies a changeset to all open jobs that match a filter.
+	UpdateJobsBatchOperation func(ctx context.Context, in *UpdateJobsBatchOperationInput) (*BatchOperationCreatedResult, error)
 	// GetGlobalJobStatistics counts jobs that were created, completed and failed in a time range.
 	GetGlobalJobStatistics func(ctx context.Context, in *GetGlobalJobStatisticsInput) (*GlobalJobStatisticsQueryResult, error)
 	// GetJobTypeStatistics counts jobs in a time range, by type.
@@ -2405,6 +3154,9 @@ type Handlers struct {
 	GetStartProcessForm func(ctx context.Context, in *GetStartProcessFormInput) (*FormResult, error)
 	// GetProcessDefinitionStatistics counts active, completed, canceled and failing instances at each element of a process.
 	GetProcessDefinitionStatistics func(ctx context.Context, in *GetProcessDefinitionStatisticsInput) (*ProcessDefinitionElementStatisticsQueryResult, error)
+	// SearchProcessDefinitionVariableNames finds the distinct names of the variables of a process version's instances,
+	// sorted by name.
+	SearchProcessDefinitionVariableNames func(ctx context.Context, in *SearchProcessDefinitionVariableNamesInput) (*ProcessDefinitionVariableNameSearchQueryResult, error)
 	// GetProcessDefinitionXML returns the BPMN file that the process was deployed with.
 	GetProcessDefinitionXML func(ctx context.Context, in *GetProcessDefinitionXMLInput) (*Raw, error)
 	// GetProcessDefinitionInstanceVersionStatistics counts the active instances of one process, by its versions.
@@ -2427,10 +3179,19 @@ type Handlers struct {
 	// ModifyProcessInstancesBatchOperation starts a batch operation that moves tokens between elements in all matching
 	// instances.
 	ModifyProcessInstancesBatchOperation func(ctx context.Context, in *ModifyProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
+	// ResumeProcessInstancesBatchOperation starts a batch operation that resumes all suspended instances that match a
+	// filter. The filter's state and parentProcessInstanceKey are ignored.
+	ResumeProcessInstancesBatchOperation func(ctx context.Context, in *ResumeProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
 	// SearchProcessInstances finds process instances, active and finished.
 	SearchProcessInstances func(ctx context.Context, in *SearchProcessInstancesInput) (*ProcessInstanceSearchQueryResult, error)
+	// SuspendProcessInstancesBatchOperation starts a batch operation that suspends all active instances that match a
+	// filter. The filter's state and parentProcessInstanceKey are ignored.
+	SuspendProcessInstancesBatchOperation func(ctx context.Context, in *SuspendProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
 	// GetProcessInstance returns one process instance.
 	GetProcessInstance func(ctx context.Context, in *GetProcessInstanceInput) (*ProcessInstanceResult, error)
+	// AssignProcessInstanceBusinessID sets the business id of a running root instance that has none. Repeating the same id
+	// succeeds. It is rejected if business ids must be unique.
+	AssignProcessInstanceBusinessID func(ctx context.Context, in *AssignProcessInstanceBusinessIDInput) error
 	// GetProcessInstanceCallHierarchy returns the call hierarchy of an instance, starting at the root instance.
 	GetProcessInstanceCallHierarchy func(ctx context.Context, in *GetProcessInstanceCallHierarchyInput) (*GetProcessInstanceCallHierarchyResult, error)
 	// CancelProcessInstance terminates a root process instance, including its child instances.
@@ -2446,15 +3207,27 @@ type Handlers struct {
 	// ModifyProcessInstance activates, moves and terminates elements of a running instance in one step. Everything is
 	// checked before anything happens.
 	ModifyProcessInstance func(ctx context.Context, in *ModifyProcessInstanceInput) error
+	// ResumeProcessInstance resumes a suspended instance. Overdue timers fire, buffered messages correlate and its jobs can
+	// be activated again.
+	ResumeProcessInstance func(ctx context.Context, in *ResumeProcessInstanceInput) error
 	// GetProcessInstanceSequenceFlows returns the sequence flows that an instance has taken.
 	GetProcessInstanceSequenceFlows func(ctx context.Context, in *GetProcessInstanceSequenceFlowsInput) (*ProcessInstanceSequenceFlowsQueryResult, error)
 	// GetProcessInstanceStatistics counts active, completed, canceled and failing element instances of one process
 	// instance.
 	GetProcessInstanceStatistics func(ctx context.Context, in *GetProcessInstanceStatisticsInput) (*ProcessInstanceElementStatisticsQueryResult, error)
+	// GetProcessInstanceWaitStateStatistics returns the number of waiting element instances for each element.
+	GetProcessInstanceWaitStateStatistics func(ctx context.Context, in *GetProcessInstanceWaitStateStatisticsInput) (*ProcessInstanceWaitStateStatisticsQueryResult, error)
+	// SuspendProcessInstance suspends an instance until it is resumed or canceled. Its jobs, user tasks, timers and
+	// messages wait. Parent and child instances keep running.
+	SuspendProcessInstance func(ctx context.Context, in *SuspendProcessInstanceInput) error
+	// SearchResources finds deployed resources other than processes, decisions and forms.
+	SearchResources func(ctx context.Context, in *SearchResourcesInput) (*ResourceSearchQueryResult, error)
 	// GetResource returns the metadata of a deployed resource other than a process, decision or form.
 	GetResource func(ctx context.Context, in *GetResourceInput) (*ResourceResult, error)
 	// GetResourceContent returns a deployed file as it was sent.
 	GetResourceContent func(ctx context.Context, in *GetResourceContentInput) (*Raw, error)
+	// GetResourceContentBinary returns the bytes of a deployed resource other than a process, decision or form.
+	GetResourceContentBinary func(ctx context.Context, in *GetResourceContentBinaryInput) (*Raw, error)
 	// DeleteResource removes a deployed process, decision graph, form or file. The version before it becomes the latest
 	// again.
 	DeleteResource func(ctx context.Context, in *DeleteResourceInput) (*DeleteResourceResponse, error)
@@ -2492,6 +3265,11 @@ type Handlers struct {
 	AssignRoleToUser func(ctx context.Context, in *AssignRoleToUserInput) error
 	// UnassignRoleFromUser revokes a role from a user.
 	UnassignRoleFromUser func(ctx context.Context, in *UnassignRoleFromUserInput) error
+	// ResolveSecrets returns the values of up to 20 secret references. Each reference appears either in resolved or in
+	// errors.
+	ResolveSecrets func(ctx context.Context, in *ResolveSecretsInput) (*SecretResolveResult, error)
+	// ListSecrets returns the references of the secrets that the caller may read, without their values.
+	ListSecrets func(ctx context.Context, in *ListSecretsInput) (*SecretListResult, error)
 	// CreateAdminUser creates a user with the admin role, if no administrator exists yet.
 	CreateAdminUser func(ctx context.Context, in *CreateAdminUserInput) (*UserCreateResult, error)
 	// BroadcastSignal triggers all current subscriptions to a signal, including start events. Signals are not buffered.
@@ -2544,6 +3322,65 @@ type Handlers struct {
 	UnassignUserFromTenant func(ctx context.Context, in *UnassignUserFromTenantInput) error
 	// GetTopology returns the nodes of the cluster and which partitions each of them has.
 	GetTopology func(ctx context.Context, in *GetTopologyInput) (*TopologyResponse, error)
+	// ChangeClusterMode switches between PROCESSING and RECOVERING. While recovering, commands are rejected, no timer fires
+	// and no job is activated; searches work.
+	ChangeClusterMode func(ctx context.Context, in *ChangeClusterModeInput) (*ClusterModeChangeResponse, error)
+	// Restore replaces the cluster's data by a backup, chosen by id or by time range. The cluster must be in the mode
+	// RECOVERING.
+	Restore func(ctx context.Context, in *RestoreInput) (*ClusterRestoreResponse, error)
+	// GetRestoreStatus returns the progress of the running restore.
+	GetRestoreStatus func(ctx context.Context, in *GetRestoreStatusInput) (*RestoreStatusResponse, error)
+	// GetClusterExportingStatus returns whether exporting is paused. It applies to all physical tenants; Tutti has one,
+	// "default".
+	GetClusterExportingStatus func(ctx context.Context, in *GetClusterExportingStatusInput) (*ExportingStatusResponse, error)
+	// PauseClusterExporting pauses exporting until it is resumed. On Tutti, searches stay current. It applies to all
+	// physical tenants; Tutti has one, "default".
+	PauseClusterExporting func(ctx context.Context, in *PauseClusterExportingInput) error
+	// ResumeClusterExporting resumes exporting after a pause. It applies to all physical tenants; Tutti has one, "default".
+	ResumeClusterExporting func(ctx context.Context, in *ResumeClusterExportingInput) error
+	// TakeRuntimeBackupAsClusterAdmin starts a backup. Its id must be higher than that of every runtime backup. Tutti's
+	// backups always contain both state and history. It applies to all physical tenants; Tutti has one, "default".
+	TakeRuntimeBackupAsClusterAdmin func(ctx context.Context, in *TakeRuntimeBackupAsClusterAdminInput) (*WithStatus[ClusterTakeRuntimeBackupResponse], error)
+	// ListRuntimeBackupsAsClusterAdmin returns the runtime backups, newest first. It applies to all physical tenants; Tutti
+	// has one, "default".
+	ListRuntimeBackupsAsClusterAdmin func(ctx context.Context, in *ListRuntimeBackupsAsClusterAdminInput) (*ListRuntimeBackupsAsClusterAdminResult, error)
+	// GetRuntimeBackupStateAsClusterAdmin returns the position of each partition in the newest backup. It applies to all
+	// physical tenants; Tutti has one, "default".
+	GetRuntimeBackupStateAsClusterAdmin func(ctx context.Context, in *GetRuntimeBackupStateAsClusterAdminInput) (*ClusterRuntimeBackupState, error)
+	// DeleteRuntimeBackupStateAsClusterAdmin resets the backup state. It deletes no backup. It applies to all physical
+	// tenants; Tutti has one, "default".
+	DeleteRuntimeBackupStateAsClusterAdmin func(ctx context.Context, in *DeleteRuntimeBackupStateAsClusterAdminInput) error
+	// SyncRuntimeBackupStateAsClusterAdmin reads the backup state again from the stored backups and returns it. It applies
+	// to all physical tenants; Tutti has one, "default".
+	SyncRuntimeBackupStateAsClusterAdmin func(ctx context.Context, in *SyncRuntimeBackupStateAsClusterAdminInput) (*ClusterRuntimeBackupState, error)
+	// GetRuntimeBackupAsClusterAdmin returns the status of a runtime backup. It applies to all physical tenants; Tutti has
+	// one, "default".
+	GetRuntimeBackupAsClusterAdmin func(ctx context.Context, in *GetRuntimeBackupAsClusterAdminInput) (*ClusterRuntimeBackupInfo, error)
+	// DeleteRuntimeBackupAsClusterAdmin deletes a runtime backup. A history backup with the same id is kept. It applies to
+	// all physical tenants; Tutti has one, "default".
+	DeleteRuntimeBackupAsClusterAdmin func(ctx context.Context, in *DeleteRuntimeBackupAsClusterAdminInput) error
+	// TakeHistoryBackupAsClusterAdmin starts a backup under an id that no history backup has. Tutti's backups always
+	// contain both state and history. It applies to all physical tenants; Tutti has one, "default".
+	TakeHistoryBackupAsClusterAdmin func(ctx context.Context, in *TakeHistoryBackupAsClusterAdminInput) (*ClusterTakeHistoryBackupResponse, error)
+	// ListHistoryBackupsAsClusterAdmin returns the history backups, newest first. It applies to all physical tenants; Tutti
+	// has one, "default".
+	ListHistoryBackupsAsClusterAdmin func(ctx context.Context, in *ListHistoryBackupsAsClusterAdminInput) (*ListHistoryBackupsAsClusterAdminResult, error)
+	// GetHistoryBackupAsClusterAdmin returns the status of a history backup. It applies to all physical tenants; Tutti has
+	// one, "default".
+	GetHistoryBackupAsClusterAdmin func(ctx context.Context, in *GetHistoryBackupAsClusterAdminInput) (*ClusterHistoryBackupInfo, error)
+	// DeleteHistoryBackupAsClusterAdmin deletes a history backup. A runtime backup with the same id is kept. It applies to
+	// all physical tenants; Tutti has one, "default".
+	DeleteHistoryBackupAsClusterAdmin func(ctx context.Context, in *DeleteHistoryBackupAsClusterAdminInput) error
+	// ChangeClusterModeAsClusterAdmin switches between PROCESSING and RECOVERING. While recovering, commands are rejected,
+	// no timer fires and no job is activated; searches work. It applies to all physical tenants; Tutti has one, "default".
+	ChangeClusterModeAsClusterAdmin func(ctx context.Context, in *ChangeClusterModeAsClusterAdminInput) (*ClusterModeChangeResponse, error)
+	// RestoreAsClusterAdmin replaces the cluster's data by a backup, chosen by id or by time range. The cluster must be in
+	// the mode RECOVERING. It applies to all physical tenants; Tutti has one, "default".
+	RestoreAsClusterAdmin func(ctx context.Context, in *RestoreAsClusterAdminInput) (*ClusterRestoreResponse, error)
+	// GetClusterStatus returns HEALTHY, DEGRADED or DOWN. It needs no authentication.
+	GetClusterStatus func(ctx context.Context, in *GetClusterStatusInput) (*WithStatus[ClusterStatusResponse], error)
+	// GetClusterTopology returns the nodes, and the partitions of each physical tenant.
+	GetClusterTopology func(ctx context.Context, in *GetClusterTopologyInput) (*ClusterTopologyResponse, error)
 	// CreateUser creates a user who logs in with a password.
 	CreateUser func(ctx context.Context, in *CreateUserInput) (*UserCreateResult, error)
 	// SearchUsers finds users by username, name and email address.
@@ -2579,12 +3416,88 @@ type Handlers struct {
 	SearchVariables func(ctx context.Context, in *SearchVariablesInput) (*VariableSearchQueryResult, error)
 	// GetVariable returns a variable with its full value.
 	GetVariable func(ctx context.Context, in *GetVariableInput) (*VariableResult, error)
+	// TriggerClusterRebalance starts to distribute the partition leaders evenly over the nodes.
+	TriggerClusterRebalance func(ctx context.Context, in *TriggerClusterRebalanceInput) (*ClusterBalanceResponse, error)
+	// GetClusterRebalance returns the current and desired leader of each partition, and the running and last rebalance.
+	GetClusterRebalance func(ctx context.Context, in *GetClusterRebalanceInput) (*ClusterBalanceResponse, error)
+	// CancelClusterRebalance cancels the running rebalance, if there is one.
+	CancelClusterRebalance func(ctx context.Context, in *CancelClusterRebalanceInput) (*RebalanceCancellationResponse, error)
+	// GetClusterUpgradeStatus returns MIGRATED if all nodes use the current data format. It needs no authentication.
+	GetClusterUpgradeStatus func(ctx context.Context, in *GetClusterUpgradeStatusInput) (*ClusterUpgradeStatusResponse, error)
 }
 
 // Operations are all operations of the contract, in its order.
 var Operations = [...]Operation{
 	{
-		ID: "searchAuditLogs", Method: "POST", Path: "/audit-logs/search",
+		ID: "getAgentDefinition", Method: "GET", Path: "/agent-definitions/{agentDefinitionKey}", FullPath: "/v2/agent-definitions/{agentDefinitionKey}",
+		Tag: "Agent definition", Summary: "Get an agent definition", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.GetAgentDefinition != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetAgentDefinition)
+		},
+	},
+	{
+		ID: "searchAgentDefinitions", Method: "POST", Path: "/agent-definitions/search", FullPath: "/v2/agent-definitions/search",
+		Tag: "Agent definition", Summary: "Search agent definitions", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.SearchAgentDefinitions != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchAgentDefinitions)
+		},
+	},
+	{
+		ID: "createAgentInstance", Method: "POST", Path: "/agent-instances", FullPath: "/v2/agent-instances",
+		Tag: "Agent instance", Summary: "Create an agent instance", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{200, 400, 401, 403, 404, 409, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.CreateAgentInstance != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.CreateAgentInstance)
+		},
+	},
+	{
+		ID: "getAgentInstance", Method: "GET", Path: "/agent-instances/{agentInstanceKey}", FullPath: "/v2/agent-instances/{agentInstanceKey}",
+		Tag: "Agent instance", Summary: "Get an agent instance", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.GetAgentInstance != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetAgentInstance)
+		},
+	},
+	{
+		ID: "updateAgentInstance", Method: "PATCH", Path: "/agent-instances/{agentInstanceKey}", FullPath: "/v2/agent-instances/{agentInstanceKey}",
+		Tag: "Agent instance", Summary: "Update an agent instance", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{200, 400, 401, 403, 404, 409, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.UpdateAgentInstance != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.UpdateAgentInstance)
+		},
+	},
+	{
+		ID: "searchAgentInstances", Method: "POST", Path: "/agent-instances/search", FullPath: "/v2/agent-instances/search",
+		Tag: "Agent instance", Summary: "Search agent instances", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.SearchAgentInstances != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchAgentInstances)
+		},
+	},
+	{
+		ID: "searchAgentInstanceHistory", Method: "POST", Path: "/agent-instances/{agentInstanceKey}/history/search", FullPath: "/v2/agent-instances/{agentInstanceKey}/history/search",
+		Tag: "Agent instance", Summary: "Search an agent's history", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.SearchAgentInstanceHistory != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchAgentInstanceHistory)
+		},
+	},
+	{
+		ID: "searchAuditLogs", Method: "POST", Path: "/audit-logs/search", FullPath: "/v2/audit-logs/search",
 		Tag: "Audit Log", Summary: "Search the audit log", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -2594,7 +3507,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getAuditLog", Method: "GET", Path: "/audit-logs/{auditLogKey}",
+		ID: "getAuditLog", Method: "GET", Path: "/audit-logs/{auditLogKey}", FullPath: "/v2/audit-logs/{auditLogKey}",
 		Tag: "Audit Log", Summary: "Get an audit log entry", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetAuditLog != nil },
@@ -2603,7 +3516,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getAuthentication", Method: "GET", Path: "/authentication/me",
+		ID: "getAuthentication", Method: "GET", Path: "/authentication/me", FullPath: "/v2/authentication/me",
 		Tag: "Authentication", Summary: "Get the current user", Since: "8.8",
 		Statuses: []int{200, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.GetAuthentication != nil },
@@ -2612,7 +3525,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createAuthorization", Method: "POST", Path: "/authorizations",
+		ID: "searchOwnAuthorizations", Method: "POST", Path: "/authentication/me/authorizations/search", FullPath: "/v2/authentication/me/authorizations/search",
+		Tag: "Authentication", Summary: "Search the caller's authorizations", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.SearchOwnAuthorizations != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchOwnAuthorizations)
+		},
+	},
+	{
+		ID: "createAuthorization", Method: "POST", Path: "/authorizations", FullPath: "/v2/authorizations",
 		Tag: "Authorization", Summary: "Create an authorization", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 404, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
@@ -2622,7 +3545,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchAuthorizations", Method: "POST", Path: "/authorizations/search",
+		ID: "searchAuthorizations", Method: "POST", Path: "/authorizations/search", FullPath: "/v2/authorizations/search",
 		Tag: "Authorization", Summary: "Search authorizations", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -2632,7 +3555,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateAuthorization", Method: "PUT", Path: "/authorizations/{authorizationKey}",
+		ID: "updateAuthorization", Method: "PUT", Path: "/authorizations/{authorizationKey}", FullPath: "/v2/authorizations/{authorizationKey}",
 		Tag: "Authorization", Summary: "Replace an authorization", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -2642,7 +3565,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getAuthorization", Method: "GET", Path: "/authorizations/{authorizationKey}",
+		ID: "getAuthorization", Method: "GET", Path: "/authorizations/{authorizationKey}", FullPath: "/v2/authorizations/{authorizationKey}",
 		Tag: "Authorization", Summary: "Get an authorization", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetAuthorization != nil },
@@ -2651,7 +3574,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteAuthorization", Method: "DELETE", Path: "/authorizations/{authorizationKey}",
+		ID: "deleteAuthorization", Method: "DELETE", Path: "/authorizations/{authorizationKey}", FullPath: "/v2/authorizations/{authorizationKey}",
 		Tag: "Authorization", Summary: "Delete an authorization", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteAuthorization != nil },
@@ -2660,7 +3583,108 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchBatchOperationItems", Method: "POST", Path: "/batch-operation-items/search",
+		ID: "takeRuntimeBackup", Method: "POST", Path: "/backups/runtime", FullPath: "/v2/backups/runtime",
+		Tag: "Backup", Summary: "Take a runtime backup", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{202, 400, 401, 403, 409, 500, 503, 504}, Success: 202, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.TakeRuntimeBackup != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 202, false, h.TakeRuntimeBackup)
+		},
+	},
+	{
+		ID: "listRuntimeBackups", Method: "GET", Path: "/backups/runtime", FullPath: "/v2/backups/runtime",
+		Tag: "Backup", Summary: "List runtime backups", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ListRuntimeBackups != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ListRuntimeBackups)
+		},
+	},
+	{
+		ID: "getRuntimeBackupState", Method: "GET", Path: "/backups/runtime/state", FullPath: "/v2/backups/runtime/state",
+		Tag: "Backup", Summary: "Get the backup state", Since: "8.10",
+		Statuses: []int{200, 401, 403, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetRuntimeBackupState != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetRuntimeBackupState)
+		},
+	},
+	{
+		ID: "deleteRuntimeBackupState", Method: "DELETE", Path: "/backups/runtime/state", FullPath: "/v2/backups/runtime/state",
+		Tag: "Backup", Summary: "Reset the backup state", Since: "8.10",
+		Statuses: []int{204, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.DeleteRuntimeBackupState != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.DeleteRuntimeBackupState)
+		},
+	},
+	{
+		ID: "syncRuntimeBackupState", Method: "POST", Path: "/backups/runtime/state/sync", FullPath: "/v2/backups/runtime/state/sync",
+		Tag: "Backup", Summary: "Reload the backup state", Since: "8.10",
+		Statuses: []int{200, 401, 403, 500, 503, 504}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.SyncRuntimeBackupState != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SyncRuntimeBackupState)
+		},
+	},
+	{
+		ID: "getRuntimeBackup", Method: "GET", Path: "/backups/runtime/{backupId}", FullPath: "/v2/backups/runtime/{backupId}",
+		Tag: "Backup", Summary: "Get a runtime backup", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetRuntimeBackup != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetRuntimeBackup)
+		},
+	},
+	{
+		ID: "deleteRuntimeBackup", Method: "DELETE", Path: "/backups/runtime/{backupId}", FullPath: "/v2/backups/runtime/{backupId}",
+		Tag: "Backup", Summary: "Delete a runtime backup", Since: "8.10",
+		Statuses: []int{204, 400, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.DeleteRuntimeBackup != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.DeleteRuntimeBackup)
+		},
+	},
+	{
+		ID: "takeHistoryBackup", Method: "POST", Path: "/backups/history", FullPath: "/v2/backups/history",
+		Tag: "Backup", Summary: "Take a history backup", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{202, 400, 401, 403, 409, 500, 503}, Success: 202, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.TakeHistoryBackup != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 202, false, h.TakeHistoryBackup)
+		},
+	},
+	{
+		ID: "listHistoryBackups", Method: "GET", Path: "/backups/history", FullPath: "/v2/backups/history",
+		Tag: "Backup", Summary: "List history backups", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ListHistoryBackups != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ListHistoryBackups)
+		},
+	},
+	{
+		ID: "getHistoryBackup", Method: "GET", Path: "/backups/history/{backupId}", FullPath: "/v2/backups/history/{backupId}",
+		Tag: "Backup", Summary: "Get a history backup", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetHistoryBackup != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetHistoryBackup)
+		},
+	},
+	{
+		ID: "deleteHistoryBackup", Method: "DELETE", Path: "/backups/history/{backupId}", FullPath: "/v2/backups/history/{backupId}",
+		Tag: "Backup", Summary: "Delete a history backup", Since: "8.10",
+		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.DeleteHistoryBackup != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.DeleteHistoryBackup)
+		},
+	},
+	{
+		ID: "searchBatchOperationItems", Method: "POST", Path: "/batch-operation-items/search", FullPath: "/v2/batch-operation-items/search",
 		Tag: "Batch operation", Summary: "Search items of batch operations", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 500}, Success: 200, EventuallyConsistent: true,
@@ -2670,7 +3694,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchBatchOperations", Method: "POST", Path: "/batch-operations/search",
+		ID: "searchBatchOperations", Method: "POST", Path: "/batch-operations/search", FullPath: "/v2/batch-operations/search",
 		Tag: "Batch operation", Summary: "Search batch operations", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 500}, Success: 200, EventuallyConsistent: true,
@@ -2680,7 +3704,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getBatchOperation", Method: "GET", Path: "/batch-operations/{batchOperationKey}",
+		ID: "getBatchOperation", Method: "GET", Path: "/batch-operations/{batchOperationKey}", FullPath: "/v2/batch-operations/{batchOperationKey}",
 		Tag: "Batch operation", Summary: "Get a batch operation", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetBatchOperation != nil },
@@ -2689,7 +3713,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "cancelBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/cancellation",
+		ID: "cancelBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/cancellation", FullPath: "/v2/batch-operations/{batchOperationKey}/cancellation",
 		Tag: "Batch operation", Summary: "Cancel a batch operation", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.CancelBatchOperation != nil },
@@ -2698,7 +3722,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "resumeBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/resumption",
+		ID: "resumeBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/resumption", FullPath: "/v2/batch-operations/{batchOperationKey}/resumption",
 		Tag: "Batch operation", Summary: "Resume a batch operation", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.ResumeBatchOperation != nil },
@@ -2707,7 +3731,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "suspendBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/suspension",
+		ID: "suspendBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/suspension", FullPath: "/v2/batch-operations/{batchOperationKey}/suspension",
 		Tag: "Batch operation", Summary: "Suspend a batch operation", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.SuspendBatchOperation != nil },
@@ -2716,7 +3740,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "pinClock", Method: "PUT", Path: "/clock",
+		ID: "pinClock", Method: "PUT", Path: "/clock", FullPath: "/v2/clock",
 		Tag: "Clock", Summary: "Pin the clock", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -2726,7 +3750,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "resetClock", Method: "POST", Path: "/clock/reset",
+		ID: "resetClock", Method: "POST", Path: "/clock/reset", FullPath: "/v2/clock/reset",
 		Tag: "Clock", Summary: "Reset the clock", Since: "8.6",
 		Statuses: []int{204, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.ResetClock != nil },
@@ -2735,7 +3759,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createGlobalClusterVariable", Method: "POST", Path: "/cluster-variables/global",
+		ID: "createGlobalClusterVariable", Method: "POST", Path: "/cluster-variables/global", FullPath: "/v2/cluster-variables/global",
 		Tag: "Cluster Variable", Summary: "Create a global cluster variable", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 409, 500}, Success: 200, EventuallyConsistent: false,
@@ -2745,7 +3769,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getGlobalClusterVariable", Method: "GET", Path: "/cluster-variables/global/{name}",
+		ID: "getGlobalClusterVariable", Method: "GET", Path: "/cluster-variables/global/{name}", FullPath: "/v2/cluster-variables/global/{name}",
 		Tag: "Cluster Variable", Summary: "Get a global cluster variable", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetGlobalClusterVariable != nil },
@@ -2754,7 +3778,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateGlobalClusterVariable", Method: "PUT", Path: "/cluster-variables/global/{name}",
+		ID: "updateGlobalClusterVariable", Method: "PUT", Path: "/cluster-variables/global/{name}", FullPath: "/v2/cluster-variables/global/{name}",
 		Tag: "Cluster Variable", Summary: "Update a global cluster variable", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
@@ -2764,7 +3788,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteGlobalClusterVariable", Method: "DELETE", Path: "/cluster-variables/global/{name}",
+		ID: "deleteGlobalClusterVariable", Method: "DELETE", Path: "/cluster-variables/global/{name}", FullPath: "/v2/cluster-variables/global/{name}",
 		Tag: "Cluster Variable", Summary: "Delete a global cluster variable", Since: "8.9",
 		Statuses: []int{204, 400, 401, 403, 404, 500}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteGlobalClusterVariable != nil },
@@ -2773,7 +3797,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchClusterVariables", Method: "POST", Path: "/cluster-variables/search",
+		ID: "searchClusterVariables", Method: "POST", Path: "/cluster-variables/search", FullPath: "/v2/cluster-variables/search",
 		Tag: "Cluster Variable", Summary: "Search cluster variables", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -2783,7 +3807,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createTenantClusterVariable", Method: "POST", Path: "/cluster-variables/tenants/{tenantId}",
+		ID: "createTenantClusterVariable", Method: "POST", Path: "/cluster-variables/tenants/{tenantId}", FullPath: "/v2/cluster-variables/tenants/{tenantId}",
 		Tag: "Cluster Variable", Summary: "Create a cluster variable of a tenant", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 409, 500}, Success: 200, EventuallyConsistent: false,
@@ -2793,7 +3817,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getTenantClusterVariable", Method: "GET", Path: "/cluster-variables/tenants/{tenantId}/{name}",
+		ID: "getTenantClusterVariable", Method: "GET", Path: "/cluster-variables/tenants/{tenantId}/{name}", FullPath: "/v2/cluster-variables/tenants/{tenantId}/{name}",
 		Tag: "Cluster Variable", Summary: "Get a cluster variable of a tenant", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetTenantClusterVariable != nil },
@@ -2802,7 +3826,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateTenantClusterVariable", Method: "PUT", Path: "/cluster-variables/tenants/{tenantId}/{name}",
+		ID: "updateTenantClusterVariable", Method: "PUT", Path: "/cluster-variables/tenants/{tenantId}/{name}", FullPath: "/v2/cluster-variables/tenants/{tenantId}/{name}",
 		Tag: "Cluster Variable", Summary: "Update a cluster variable of a tenant", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
@@ -2812,7 +3836,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteTenantClusterVariable", Method: "DELETE", Path: "/cluster-variables/tenants/{tenantId}/{name}",
+		ID: "deleteTenantClusterVariable", Method: "DELETE", Path: "/cluster-variables/tenants/{tenantId}/{name}", FullPath: "/v2/cluster-variables/tenants/{tenantId}/{name}",
 		Tag: "Cluster Variable", Summary: "Delete a cluster variable of a tenant", Since: "8.9",
 		Statuses: []int{204, 400, 401, 403, 404, 500}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteTenantClusterVariable != nil },
@@ -2821,7 +3845,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "evaluateConditionals", Method: "POST", Path: "/conditionals/evaluation",
+		ID: "evaluateConditionals", Method: "POST", Path: "/conditionals/evaluation", FullPath: "/v2/conditionals/evaluation",
 		Tag: "Conditional", Summary: "Evaluate conditional start events", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -2831,7 +3855,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchCorrelatedMessageSubscriptions", Method: "POST", Path: "/correlated-message-subscriptions/search",
+		ID: "searchCorrelatedMessageSubscriptions", Method: "POST", Path: "/correlated-message-subscriptions/search", FullPath: "/v2/correlated-message-subscriptions/search",
 		Tag: "Message subscription", Summary: "Search correlated message subscriptions", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -2841,7 +3865,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "evaluateDecision", Method: "POST", Path: "/decision-definitions/evaluation",
+		ID: "evaluateDecision", Method: "POST", Path: "/decision-definitions/evaluation", FullPath: "/v2/decision-definitions/evaluation",
 		Tag: "Decision definition", Summary: "Evaluate a decision", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -2851,7 +3875,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchDecisionDefinitions", Method: "POST", Path: "/decision-definitions/search",
+		ID: "searchDecisionDefinitions", Method: "POST", Path: "/decision-definitions/search", FullPath: "/v2/decision-definitions/search",
 		Tag: "Decision definition", Summary: "Search decision definitions", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -2861,7 +3885,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getDecisionDefinition", Method: "GET", Path: "/decision-definitions/{decisionDefinitionKey}",
+		ID: "getDecisionDefinition", Method: "GET", Path: "/decision-definitions/{decisionDefinitionKey}", FullPath: "/v2/decision-definitions/{decisionDefinitionKey}",
 		Tag: "Decision definition", Summary: "Get a decision definition", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetDecisionDefinition != nil },
@@ -2870,7 +3894,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getDecisionDefinitionXML", Method: "GET", Path: "/decision-definitions/{decisionDefinitionKey}/xml",
+		ID: "getDecisionDefinitionXML", Method: "GET", Path: "/decision-definitions/{decisionDefinitionKey}/xml", FullPath: "/v2/decision-definitions/{decisionDefinitionKey}/xml",
 		Tag: "Decision definition", Summary: "Get the XML of a decision definition", Since: "8.6",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetDecisionDefinitionXML != nil },
@@ -2879,7 +3903,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchDecisionInstances", Method: "POST", Path: "/decision-instances/search",
+		ID: "searchDecisionInstances", Method: "POST", Path: "/decision-instances/search", FullPath: "/v2/decision-instances/search",
 		Tag: "Decision instance", Summary: "Search decision instances", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -2889,7 +3913,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getDecisionInstance", Method: "GET", Path: "/decision-instances/{decisionEvaluationInstanceKey}",
+		ID: "getDecisionInstance", Method: "GET", Path: "/decision-instances/{decisionEvaluationInstanceKey}", FullPath: "/v2/decision-instances/{decisionEvaluationInstanceKey}",
 		Tag: "Decision instance", Summary: "Get a decision instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetDecisionInstance != nil },
@@ -2898,7 +3922,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteDecisionInstance", Method: "POST", Path: "/decision-instances/{decisionEvaluationKey}/deletion",
+		ID: "deleteDecisionInstance", Method: "POST", Path: "/decision-instances/{decisionEvaluationKey}/deletion", FullPath: "/v2/decision-instances/{decisionEvaluationKey}/deletion",
 		Tag: "Decision instance", Summary: "Delete a decision instance", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -2908,7 +3932,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteDecisionInstancesBatchOperation", Method: "POST", Path: "/decision-instances/deletion",
+		ID: "deleteDecisionInstancesBatchOperation", Method: "POST", Path: "/decision-instances/deletion", FullPath: "/v2/decision-instances/deletion",
 		Tag: "Decision instance", Summary: "Delete decision instances in a batch", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
@@ -2918,7 +3942,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchDecisionRequirements", Method: "POST", Path: "/decision-requirements/search",
+		ID: "searchDecisionRequirements", Method: "POST", Path: "/decision-requirements/search", FullPath: "/v2/decision-requirements/search",
 		Tag: "Decision requirements", Summary: "Search decision requirements", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -2928,7 +3952,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getDecisionRequirements", Method: "GET", Path: "/decision-requirements/{decisionRequirementsKey}",
+		ID: "getDecisionRequirements", Method: "GET", Path: "/decision-requirements/{decisionRequirementsKey}", FullPath: "/v2/decision-requirements/{decisionRequirementsKey}",
 		Tag: "Decision requirements", Summary: "Get decision requirements", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetDecisionRequirements != nil },
@@ -2937,7 +3961,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getDecisionRequirementsXML", Method: "GET", Path: "/decision-requirements/{decisionRequirementsKey}/xml",
+		ID: "getDecisionRequirementsXML", Method: "GET", Path: "/decision-requirements/{decisionRequirementsKey}/xml", FullPath: "/v2/decision-requirements/{decisionRequirementsKey}/xml",
 		Tag: "Decision requirements", Summary: "Get the XML of decision requirements", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetDecisionRequirementsXML != nil },
@@ -2946,7 +3970,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createDeployment", Method: "POST", Path: "/deployments",
+		ID: "createDeployment", Method: "POST", Path: "/deployments", FullPath: "/v2/deployments",
 		Tag: "Resource", Summary: "Deploy resources", Since: "8.6",
 		RequestType: "multipart/form-data", BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 415, 503}, Success: 200, EventuallyConsistent: false,
@@ -2956,7 +3980,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createDocument", Method: "POST", Path: "/documents",
+		ID: "createDocument", Method: "POST", Path: "/documents", FullPath: "/v2/documents",
 		Tag: "Document", Summary: "Upload a document", Since: "8.6",
 		RequestType: "multipart/form-data", BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 409, 415}, Success: 201, EventuallyConsistent: false,
@@ -2966,7 +3990,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createDocuments", Method: "POST", Path: "/documents/batch",
+		ID: "createDocuments", Method: "POST", Path: "/documents/batch", FullPath: "/v2/documents/batch",
 		Tag: "Document", Summary: "Upload several documents", Since: "8.7",
 		RequestType: "multipart/form-data", BodyRequired: true,
 		Statuses: []int{201, 207, 400, 401, 403, 415}, Success: 201, EventuallyConsistent: false,
@@ -2976,7 +4000,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getDocument", Method: "GET", Path: "/documents/{documentId}",
+		ID: "getDocument", Method: "GET", Path: "/documents/{documentId}", FullPath: "/v2/documents/{documentId}",
 		Tag: "Document", Summary: "Download a document", Since: "8.6",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.GetDocument != nil },
@@ -2985,7 +4009,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteDocument", Method: "DELETE", Path: "/documents/{documentId}",
+		ID: "deleteDocument", Method: "DELETE", Path: "/documents/{documentId}", FullPath: "/v2/documents/{documentId}",
 		Tag: "Document", Summary: "Delete a document", Since: "8.6",
 		Statuses: []int{204, 400, 401, 403, 404, 500}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteDocument != nil },
@@ -2994,7 +4018,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createDocumentLink", Method: "POST", Path: "/documents/{documentId}/links",
+		ID: "createDocumentLink", Method: "POST", Path: "/documents/{documentId}/links", FullPath: "/v2/documents/{documentId}/links",
 		Tag: "Document", Summary: "Create a link to a document", Since: "8.7",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{201, 400, 401, 403, 404}, Success: 201, EventuallyConsistent: false,
@@ -3004,7 +4028,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "activateAdHocSubProcessActivities", Method: "POST", Path: "/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation",
+		ID: "activateAdHocSubProcessActivities", Method: "POST", Path: "/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation", FullPath: "/v2/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation",
 		Tag: "Ad-hoc sub-process", Summary: "Activate elements of an ad-hoc sub-process", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3014,7 +4038,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchElementInstances", Method: "POST", Path: "/element-instances/search",
+		ID: "searchElementInstanceWaitStates", Method: "POST", Path: "/element-instances/wait-states/search", FullPath: "/v2/element-instances/wait-states/search",
+		Tag: "Element instance", Summary: "Search wait states", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.SearchElementInstanceWaitStates != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchElementInstanceWaitStates)
+		},
+	},
+	{
+		ID: "searchElementInstances", Method: "POST", Path: "/element-instances/search", FullPath: "/v2/element-instances/search",
 		Tag: "Element instance", Summary: "Search element instances", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3024,7 +4058,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getElementInstance", Method: "GET", Path: "/element-instances/{elementInstanceKey}",
+		ID: "getElementInstance", Method: "GET", Path: "/element-instances/{elementInstanceKey}", FullPath: "/v2/element-instances/{elementInstanceKey}",
 		Tag: "Element instance", Summary: "Get an element instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetElementInstance != nil },
@@ -3033,7 +4067,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchElementInstanceIncidents", Method: "POST", Path: "/element-instances/{elementInstanceKey}/incidents/search",
+		ID: "searchElementInstanceIncidents", Method: "POST", Path: "/element-instances/{elementInstanceKey}/incidents/search", FullPath: "/v2/element-instances/{elementInstanceKey}/incidents/search",
 		Tag: "Element instance", Summary: "Search incidents of an element instance", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3043,7 +4077,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createElementInstanceVariables", Method: "PUT", Path: "/element-instances/{elementInstanceKey}/variables",
+		ID: "createElementInstanceVariables", Method: "PUT", Path: "/element-instances/{elementInstanceKey}/variables", FullPath: "/v2/element-instances/{elementInstanceKey}/variables",
 		Tag: "Element instance", Summary: "Set variables of an element instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
@@ -3053,7 +4087,34 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "evaluateExpression", Method: "POST", Path: "/expression/evaluation",
+		ID: "getExportingStatus", Method: "GET", Path: "/exporting", FullPath: "/v2/exporting",
+		Tag: "Exporting", Summary: "Get the exporting status", Since: "8.10",
+		Statuses: []int{200, 401, 403, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetExportingStatus != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetExportingStatus)
+		},
+	},
+	{
+		ID: "pauseExporting", Method: "POST", Path: "/exporting/pause", FullPath: "/v2/exporting/pause",
+		Tag: "Exporting", Summary: "Pause exporting", Since: "8.10",
+		Statuses: []int{204, 400, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.PauseExporting != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.PauseExporting)
+		},
+	},
+	{
+		ID: "resumeExporting", Method: "POST", Path: "/exporting/resume", FullPath: "/v2/exporting/resume",
+		Tag: "Exporting", Summary: "Resume exporting", Since: "8.10",
+		Statuses: []int{204, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ResumeExporting != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.ResumeExporting)
+		},
+	},
+	{
+		ID: "evaluateExpression", Method: "POST", Path: "/expression/evaluation", FullPath: "/v2/expression/evaluation",
 		Tag: "Expression", Summary: "Evaluate an expression", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
@@ -3063,7 +4124,16 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createGlobalTaskListener", Method: "POST", Path: "/global-task-listeners",
+		ID: "getFormByKey", Method: "GET", Path: "/forms/{formKey}", FullPath: "/v2/forms/{formKey}",
+		Tag: "Form", Summary: "Get a form", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.GetFormByKey != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetFormByKey)
+		},
+	},
+	{
+		ID: "createGlobalTaskListener", Method: "POST", Path: "/global-task-listeners", FullPath: "/v2/global-task-listeners",
 		Tag: "Global listener", Summary: "Create a global task listener", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
@@ -3073,7 +4143,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getGlobalTaskListener", Method: "GET", Path: "/global-task-listeners/{id}",
+		ID: "getGlobalTaskListener", Method: "GET", Path: "/global-task-listeners/{id}", FullPath: "/v2/global-task-listeners/{id}",
 		Tag: "Global listener", Summary: "Get a global task listener", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetGlobalTaskListener != nil },
@@ -3082,7 +4152,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateGlobalTaskListener", Method: "PUT", Path: "/global-task-listeners/{id}",
+		ID: "updateGlobalTaskListener", Method: "PUT", Path: "/global-task-listeners/{id}", FullPath: "/v2/global-task-listeners/{id}",
 		Tag: "Global listener", Summary: "Update a global task listener", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -3092,7 +4162,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteGlobalTaskListener", Method: "DELETE", Path: "/global-task-listeners/{id}",
+		ID: "deleteGlobalTaskListener", Method: "DELETE", Path: "/global-task-listeners/{id}", FullPath: "/v2/global-task-listeners/{id}",
 		Tag: "Global listener", Summary: "Delete a global task listener", Since: "8.9",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteGlobalTaskListener != nil },
@@ -3101,7 +4171,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchGlobalTaskListeners", Method: "POST", Path: "/global-task-listeners/search",
+		ID: "searchGlobalTaskListeners", Method: "POST", Path: "/global-task-listeners/search", FullPath: "/v2/global-task-listeners/search",
 		Tag: "Global listener", Summary: "Search global task listeners", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3111,7 +4181,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createGroup", Method: "POST", Path: "/groups",
+		ID: "createGroup", Method: "POST", Path: "/groups", FullPath: "/v2/groups",
 		Tag: "Group", Summary: "Create a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{201, 400, 401, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
@@ -3121,7 +4191,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchGroups", Method: "POST", Path: "/groups/search",
+		ID: "searchGroups", Method: "POST", Path: "/groups/search", FullPath: "/v2/groups/search",
 		Tag: "Group", Summary: "Search groups", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3131,7 +4201,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getGroup", Method: "GET", Path: "/groups/{groupId}",
+		ID: "getGroup", Method: "GET", Path: "/groups/{groupId}", FullPath: "/v2/groups/{groupId}",
 		Tag: "Group", Summary: "Get a group", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetGroup != nil },
@@ -3140,7 +4210,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateGroup", Method: "PUT", Path: "/groups/{groupId}",
+		ID: "updateGroup", Method: "PUT", Path: "/groups/{groupId}", FullPath: "/v2/groups/{groupId}",
 		Tag: "Group", Summary: "Update a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -3150,7 +4220,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteGroup", Method: "DELETE", Path: "/groups/{groupId}",
+		ID: "deleteGroup", Method: "DELETE", Path: "/groups/{groupId}", FullPath: "/v2/groups/{groupId}",
 		Tag: "Group", Summary: "Delete a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteGroup != nil },
@@ -3159,7 +4229,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchClientsForGroup", Method: "POST", Path: "/groups/{groupId}/clients/search",
+		ID: "searchClientsForGroup", Method: "POST", Path: "/groups/{groupId}/clients/search", FullPath: "/v2/groups/{groupId}/clients/search",
 		Tag: "Group", Summary: "Search clients of a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3169,7 +4239,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignClientToGroup", Method: "PUT", Path: "/groups/{groupId}/clients/{clientId}",
+		ID: "assignClientToGroup", Method: "PUT", Path: "/groups/{groupId}/clients/{clientId}", FullPath: "/v2/groups/{groupId}/clients/{clientId}",
 		Tag: "Group", Summary: "Add a client to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignClientToGroup != nil },
@@ -3178,7 +4248,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignClientFromGroup", Method: "DELETE", Path: "/groups/{groupId}/clients/{clientId}",
+		ID: "unassignClientFromGroup", Method: "DELETE", Path: "/groups/{groupId}/clients/{clientId}", FullPath: "/v2/groups/{groupId}/clients/{clientId}",
 		Tag: "Group", Summary: "Remove a client from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignClientFromGroup != nil },
@@ -3187,7 +4257,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchMappingRulesForGroup", Method: "POST", Path: "/groups/{groupId}/mapping-rules/search",
+		ID: "searchMappingRulesForGroup", Method: "POST", Path: "/groups/{groupId}/mapping-rules/search", FullPath: "/v2/groups/{groupId}/mapping-rules/search",
 		Tag: "Group", Summary: "Search mapping rules of a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3197,7 +4267,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignMappingRuleToGroup", Method: "PUT", Path: "/groups/{groupId}/mapping-rules/{mappingRuleId}",
+		ID: "assignMappingRuleToGroup", Method: "PUT", Path: "/groups/{groupId}/mapping-rules/{mappingRuleId}", FullPath: "/v2/groups/{groupId}/mapping-rules/{mappingRuleId}",
 		Tag: "Group", Summary: "Add a mapping rule to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignMappingRuleToGroup != nil },
@@ -3206,7 +4276,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignMappingRuleFromGroup", Method: "DELETE", Path: "/groups/{groupId}/mapping-rules/{mappingRuleId}",
+		ID: "unassignMappingRuleFromGroup", Method: "DELETE", Path: "/groups/{groupId}/mapping-rules/{mappingRuleId}", FullPath: "/v2/groups/{groupId}/mapping-rules/{mappingRuleId}",
 		Tag: "Group", Summary: "Remove a mapping rule from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignMappingRuleFromGroup != nil },
@@ -3215,7 +4285,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchRolesForGroup", Method: "POST", Path: "/groups/{groupId}/roles/search",
+		ID: "searchRolesForGroup", Method: "POST", Path: "/groups/{groupId}/roles/search", FullPath: "/v2/groups/{groupId}/roles/search",
 		Tag: "Group", Summary: "Search roles of a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3225,7 +4295,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchUsersForGroup", Method: "POST", Path: "/groups/{groupId}/users/search",
+		ID: "searchUsersForGroup", Method: "POST", Path: "/groups/{groupId}/users/search", FullPath: "/v2/groups/{groupId}/users/search",
 		Tag: "Group", Summary: "Search users of a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3235,7 +4305,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignUserToGroup", Method: "PUT", Path: "/groups/{groupId}/users/{username}",
+		ID: "assignUserToGroup", Method: "PUT", Path: "/groups/{groupId}/users/{username}", FullPath: "/v2/groups/{groupId}/users/{username}",
 		Tag: "Group", Summary: "Add a user to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignUserToGroup != nil },
@@ -3244,7 +4314,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignUserFromGroup", Method: "DELETE", Path: "/groups/{groupId}/users/{username}",
+		ID: "unassignUserFromGroup", Method: "DELETE", Path: "/groups/{groupId}/users/{username}", FullPath: "/v2/groups/{groupId}/users/{username}",
 		Tag: "Group", Summary: "Remove a user from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignUserFromGroup != nil },
@@ -3253,7 +4323,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchIncidents", Method: "POST", Path: "/incidents/search",
+		ID: "searchIncidents", Method: "POST", Path: "/incidents/search", FullPath: "/v2/incidents/search",
 		Tag: "Incident", Summary: "Search incidents", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3263,7 +4333,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getIncident", Method: "GET", Path: "/incidents/{incidentKey}",
+		ID: "getIncident", Method: "GET", Path: "/incidents/{incidentKey}", FullPath: "/v2/incidents/{incidentKey}",
 		Tag: "Incident", Summary: "Get an incident", Since: "8.6",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetIncident != nil },
@@ -3272,7 +4342,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "resolveIncident", Method: "POST", Path: "/incidents/{incidentKey}/resolution",
+		ID: "resolveIncident", Method: "POST", Path: "/incidents/{incidentKey}/resolution", FullPath: "/v2/incidents/{incidentKey}/resolution",
 		Tag: "Incident", Summary: "Resolve an incident", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3282,7 +4352,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessInstanceStatisticsByDefinition", Method: "POST", Path: "/incidents/statistics/process-instances-by-definition",
+		ID: "getProcessInstanceStatisticsByDefinition", Method: "POST", Path: "/incidents/statistics/process-instances-by-definition", FullPath: "/v2/incidents/statistics/process-instances-by-definition",
 		Tag: "Incident", Summary: "Count instances with an error by definition", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3292,7 +4362,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessInstanceStatisticsByError", Method: "POST", Path: "/incidents/statistics/process-instances-by-error",
+		ID: "getProcessInstanceStatisticsByError", Method: "POST", Path: "/incidents/statistics/process-instances-by-error", FullPath: "/v2/incidents/statistics/process-instances-by-error",
 		Tag: "Incident", Summary: "Count instances by error", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3302,7 +4372,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "activateJobs", Method: "POST", Path: "/jobs/activation",
+		ID: "activateJobs", Method: "POST", Path: "/jobs/activation", FullPath: "/v2/jobs/activation",
 		Tag: "Job", Summary: "Activate jobs", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -3312,7 +4382,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchJobs", Method: "POST", Path: "/jobs/search",
+		ID: "searchJobs", Method: "POST", Path: "/jobs/search", FullPath: "/v2/jobs/search",
 		Tag: "Job", Summary: "Search jobs", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3322,7 +4392,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateJob", Method: "PATCH", Path: "/jobs/{jobKey}",
+		ID: "updateJob", Method: "PATCH", Path: "/jobs/{jobKey}", FullPath: "/v2/jobs/{jobKey}",
 		Tag: "Job", Summary: "Update a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3332,7 +4402,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "completeJob", Method: "POST", Path: "/jobs/{jobKey}/completion",
+		ID: "completeJob", Method: "POST", Path: "/jobs/{jobKey}/completion", FullPath: "/v2/jobs/{jobKey}/completion",
 		Tag: "Job", Summary: "Complete a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3342,7 +4412,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "throwJobError", Method: "POST", Path: "/jobs/{jobKey}/error",
+		ID: "throwJobError", Method: "POST", Path: "/jobs/{jobKey}/error", FullPath: "/v2/jobs/{jobKey}/error",
 		Tag: "Job", Summary: "Throw an error for a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3352,7 +4422,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "failJob", Method: "POST", Path: "/jobs/{jobKey}/failure",
+		ID: "failJob", Method: "POST", Path: "/jobs/{jobKey}/failure", FullPath: "/v2/jobs/{jobKey}/failure",
 		Tag: "Job", Summary: "Fail a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3362,7 +4432,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getGlobalJobStatistics", Method: "GET", Path: "/jobs/statistics/global",
+		ID: "updateJobsBatchOperation", Method: "POST", Path: "/jobs/batch-update", FullPath: "/v2/jobs/batch-update",
+		Tag: "Job", Summary: "Update jobs in a batch", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.UpdateJobsBatchOperation != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.UpdateJobsBatchOperation)
+		},
+	},
+	{
+		ID: "getGlobalJobStatistics", Method: "GET", Path: "/jobs/statistics/global", FullPath: "/v2/jobs/statistics/global",
 		Tag: "Job", Summary: "Count jobs", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetGlobalJobStatistics != nil },
@@ -3371,7 +4451,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getJobTypeStatistics", Method: "POST", Path: "/jobs/statistics/by-types",
+		ID: "getJobTypeStatistics", Method: "POST", Path: "/jobs/statistics/by-types", FullPath: "/v2/jobs/statistics/by-types",
 		Tag: "Job", Summary: "Count jobs by type", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3381,7 +4461,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getJobWorkerStatistics", Method: "POST", Path: "/jobs/statistics/by-workers",
+		ID: "getJobWorkerStatistics", Method: "POST", Path: "/jobs/statistics/by-workers", FullPath: "/v2/jobs/statistics/by-workers",
 		Tag: "Job", Summary: "Count jobs by worker", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3391,7 +4471,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getJobTimeSeriesStatistics", Method: "POST", Path: "/jobs/statistics/time-series",
+		ID: "getJobTimeSeriesStatistics", Method: "POST", Path: "/jobs/statistics/time-series", FullPath: "/v2/jobs/statistics/time-series",
 		Tag: "Job", Summary: "Count jobs over time", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3401,7 +4481,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getJobErrorStatistics", Method: "POST", Path: "/jobs/statistics/errors",
+		ID: "getJobErrorStatistics", Method: "POST", Path: "/jobs/statistics/errors", FullPath: "/v2/jobs/statistics/errors",
 		Tag: "Job", Summary: "Count errors of jobs", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3411,7 +4491,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getLicense", Method: "GET", Path: "/license",
+		ID: "getLicense", Method: "GET", Path: "/license", FullPath: "/v2/license",
 		Tag: "License", Summary: "Get the license", Since: "8.6",
 		Statuses: []int{200, 500}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.GetLicense != nil },
@@ -3420,7 +4500,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createMappingRule", Method: "POST", Path: "/mapping-rules",
+		ID: "createMappingRule", Method: "POST", Path: "/mapping-rules", FullPath: "/v2/mapping-rules",
 		Tag: "Mapping rule", Summary: "Create a mapping rule", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{201, 400, 401, 403, 404, 409, 500}, Success: 201, EventuallyConsistent: false,
@@ -3430,7 +4510,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchMappingRule", Method: "POST", Path: "/mapping-rules/search",
+		ID: "searchMappingRule", Method: "POST", Path: "/mapping-rules/search", FullPath: "/v2/mapping-rules/search",
 		Tag: "Mapping rule", Summary: "Search mapping rules", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3440,7 +4520,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateMappingRule", Method: "PUT", Path: "/mapping-rules/{mappingRuleId}",
+		ID: "updateMappingRule", Method: "PUT", Path: "/mapping-rules/{mappingRuleId}", FullPath: "/v2/mapping-rules/{mappingRuleId}",
 		Tag: "Mapping rule", Summary: "Update a mapping rule", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -3450,7 +4530,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteMappingRule", Method: "DELETE", Path: "/mapping-rules/{mappingRuleId}",
+		ID: "deleteMappingRule", Method: "DELETE", Path: "/mapping-rules/{mappingRuleId}", FullPath: "/v2/mapping-rules/{mappingRuleId}",
 		Tag: "Mapping rule", Summary: "Delete a mapping rule", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteMappingRule != nil },
@@ -3459,7 +4539,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getMappingRule", Method: "GET", Path: "/mapping-rules/{mappingRuleId}",
+		ID: "getMappingRule", Method: "GET", Path: "/mapping-rules/{mappingRuleId}", FullPath: "/v2/mapping-rules/{mappingRuleId}",
 		Tag: "Mapping rule", Summary: "Get a mapping rule", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetMappingRule != nil },
@@ -3468,7 +4548,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchMessageSubscriptions", Method: "POST", Path: "/message-subscriptions/search",
+		ID: "searchMessageSubscriptions", Method: "POST", Path: "/message-subscriptions/search", FullPath: "/v2/message-subscriptions/search",
 		Tag: "Message subscription", Summary: "Search message subscriptions", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3478,7 +4558,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "correlateMessage", Method: "POST", Path: "/messages/correlation",
+		ID: "correlateMessage", Method: "POST", Path: "/messages/correlation", FullPath: "/v2/messages/correlation",
 		Tag: "Message", Summary: "Correlate a message", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -3488,7 +4568,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "publishMessage", Method: "POST", Path: "/messages/publication",
+		ID: "publishMessage", Method: "POST", Path: "/messages/publication", FullPath: "/v2/messages/publication",
 		Tag: "Message", Summary: "Publish a message", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 409, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -3498,7 +4578,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchProcessDefinitions", Method: "POST", Path: "/process-definitions/search",
+		ID: "searchProcessDefinitions", Method: "POST", Path: "/process-definitions/search", FullPath: "/v2/process-definitions/search",
 		Tag: "Process definition", Summary: "Search process definitions", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3508,7 +4588,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessDefinitionMessageSubscriptionStatistics", Method: "POST", Path: "/process-definitions/statistics/message-subscriptions",
+		ID: "getProcessDefinitionMessageSubscriptionStatistics", Method: "POST", Path: "/process-definitions/statistics/message-subscriptions", FullPath: "/v2/process-definitions/statistics/message-subscriptions",
 		Tag: "Process definition", Summary: "Count message subscriptions by definition", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3518,7 +4598,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessDefinitionInstanceStatistics", Method: "POST", Path: "/process-definitions/statistics/process-instances",
+		ID: "getProcessDefinitionInstanceStatistics", Method: "POST", Path: "/process-definitions/statistics/process-instances", FullPath: "/v2/process-definitions/statistics/process-instances",
 		Tag: "Process definition", Summary: "Count instances by process", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3528,7 +4608,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessDefinition", Method: "GET", Path: "/process-definitions/{processDefinitionKey}",
+		ID: "getProcessDefinition", Method: "GET", Path: "/process-definitions/{processDefinitionKey}", FullPath: "/v2/process-definitions/{processDefinitionKey}",
 		Tag: "Process definition", Summary: "Get a process definition", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinition != nil },
@@ -3537,7 +4617,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getStartProcessForm", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/form",
+		ID: "getStartProcessForm", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/form", FullPath: "/v2/process-definitions/{processDefinitionKey}/form",
 		Tag: "Process definition", Summary: "Get the start form of a process", Since: "8.8",
 		Statuses: []int{200, 204, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetStartProcessForm != nil },
@@ -3546,7 +4626,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances",
+		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances", FullPath: "/v2/process-definitions/{processDefinitionKey}/statistics/element-instances",
 		Tag: "Process definition", Summary: "Count element instances of a definition", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3556,7 +4636,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessDefinitionXML", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/xml",
+		ID: "searchProcessDefinitionVariableNames", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/variable-names/search", FullPath: "/v2/process-definitions/{processDefinitionKey}/variable-names/search",
+		Tag: "Process definition", Summary: "Search variable names", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.SearchProcessDefinitionVariableNames != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchProcessDefinitionVariableNames)
+		},
+	},
+	{
+		ID: "getProcessDefinitionXML", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/xml", FullPath: "/v2/process-definitions/{processDefinitionKey}/xml",
 		Tag: "Process definition", Summary: "Get the XML of a process definition", Since: "8.8",
 		Statuses: []int{200, 204, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinitionXML != nil },
@@ -3565,7 +4655,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessDefinitionInstanceVersionStatistics", Method: "POST", Path: "/process-definitions/statistics/process-instances-by-version",
+		ID: "getProcessDefinitionInstanceVersionStatistics", Method: "POST", Path: "/process-definitions/statistics/process-instances-by-version", FullPath: "/v2/process-definitions/statistics/process-instances-by-version",
 		Tag: "Process definition", Summary: "Count instances by version", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3575,7 +4665,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createProcessInstance", Method: "POST", Path: "/process-instances",
+		ID: "createProcessInstance", Method: "POST", Path: "/process-instances", FullPath: "/v2/process-instances",
 		Tag: "Process instance", Summary: "Create a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 200, EventuallyConsistent: false,
@@ -3585,7 +4675,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "cancelProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/cancellation",
+		ID: "cancelProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/cancellation", FullPath: "/v2/process-instances/cancellation",
 		Tag: "Process instance", Summary: "Cancel process instances in a batch", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
@@ -3595,7 +4685,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/deletion",
+		ID: "deleteProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/deletion", FullPath: "/v2/process-instances/deletion",
 		Tag: "Process instance", Summary: "Delete process instances in a batch", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
@@ -3605,7 +4695,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "resolveIncidentsBatchOperation", Method: "POST", Path: "/process-instances/incident-resolution",
+		ID: "resolveIncidentsBatchOperation", Method: "POST", Path: "/process-instances/incident-resolution", FullPath: "/v2/process-instances/incident-resolution",
 		Tag: "Process instance", Summary: "Resolve incidents in a batch", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
@@ -3615,7 +4705,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "migrateProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/migration",
+		ID: "migrateProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/migration", FullPath: "/v2/process-instances/migration",
 		Tag: "Process instance", Summary: "Migrate process instances in a batch", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
@@ -3625,7 +4715,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "modifyProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/modification",
+		ID: "modifyProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/modification", FullPath: "/v2/process-instances/modification",
 		Tag: "Process instance", Summary: "Modify process instances in a batch", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
@@ -3635,7 +4725,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchProcessInstances", Method: "POST", Path: "/process-instances/search",
+		ID: "resumeProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/resumption", FullPath: "/v2/process-instances/resumption",
+		Tag: "Process instance", Summary: "Resume process instances in a batch", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ResumeProcessInstancesBatchOperation != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ResumeProcessInstancesBatchOperation)
+		},
+	},
+	{
+		ID: "searchProcessInstances", Method: "POST", Path: "/process-instances/search", FullPath: "/v2/process-instances/search",
 		Tag: "Process instance", Summary: "Search process instances", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3645,7 +4745,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessInstance", Method: "GET", Path: "/process-instances/{processInstanceKey}",
+		ID: "suspendProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/suspension", FullPath: "/v2/process-instances/suspension",
+		Tag: "Process instance", Summary: "Suspend process instances in a batch", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.SuspendProcessInstancesBatchOperation != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SuspendProcessInstancesBatchOperation)
+		},
+	},
+	{
+		ID: "getProcessInstance", Method: "GET", Path: "/process-instances/{processInstanceKey}", FullPath: "/v2/process-instances/{processInstanceKey}",
 		Tag: "Process instance", Summary: "Get a process instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetProcessInstance != nil },
@@ -3654,7 +4764,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessInstanceCallHierarchy", Method: "GET", Path: "/process-instances/{processInstanceKey}/call-hierarchy",
+		ID: "assignProcessInstanceBusinessId", Method: "POST", Path: "/process-instances/{processInstanceKey}/business-id-assignment", FullPath: "/v2/process-instances/{processInstanceKey}/business-id-assignment",
+		Tag: "Process instance", Summary: "Assign a business id", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.AssignProcessInstanceBusinessID != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.AssignProcessInstanceBusinessID)
+		},
+	},
+	{
+		ID: "getProcessInstanceCallHierarchy", Method: "GET", Path: "/process-instances/{processInstanceKey}/call-hierarchy", FullPath: "/v2/process-instances/{processInstanceKey}/call-hierarchy",
 		Tag: "Process instance", Summary: "Get the callers of a process instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceCallHierarchy != nil },
@@ -3663,17 +4783,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "cancelProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/cancellation",
+		ID: "cancelProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/cancellation", FullPath: "/v2/process-instances/{processInstanceKey}/cancellation",
 		Tag: "Process instance", Summary: "Cancel a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
-		Statuses: []int{204, 400, 401, 403, 404, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
+		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.CancelProcessInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveEmpty(ctx, q, 204, h.CancelProcessInstance)
 		},
 	},
 	{
-		ID: "deleteProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/deletion",
+		ID: "deleteProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/deletion", FullPath: "/v2/process-instances/{processInstanceKey}/deletion",
 		Tag: "Process instance", Summary: "Delete a process instance", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3683,7 +4803,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "resolveProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incident-resolution",
+		ID: "resolveProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incident-resolution", FullPath: "/v2/process-instances/{processInstanceKey}/incident-resolution",
 		Tag: "Process instance", Summary: "Resolve the incidents of a process instance", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.ResolveProcessInstanceIncidents != nil },
@@ -3692,7 +4812,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incidents/search",
+		ID: "searchProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incidents/search", FullPath: "/v2/process-instances/{processInstanceKey}/incidents/search",
 		Tag: "Process instance", Summary: "Search incidents of a process instance", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3702,7 +4822,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "migrateProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/migration",
+		ID: "migrateProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/migration", FullPath: "/v2/process-instances/{processInstanceKey}/migration",
 		Tag: "Process instance", Summary: "Migrate a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3712,7 +4832,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "modifyProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/modification",
+		ID: "modifyProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/modification", FullPath: "/v2/process-instances/{processInstanceKey}/modification",
 		Tag: "Process instance", Summary: "Modify a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
@@ -3722,7 +4842,17 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessInstanceSequenceFlows", Method: "GET", Path: "/process-instances/{processInstanceKey}/sequence-flows",
+		ID: "resumeProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/resumption", FullPath: "/v2/process-instances/{processInstanceKey}/resumption",
+		Tag: "Process instance", Summary: "Resume a process instance", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ResumeProcessInstance != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.ResumeProcessInstance)
+		},
+	},
+	{
+		ID: "getProcessInstanceSequenceFlows", Method: "GET", Path: "/process-instances/{processInstanceKey}/sequence-flows", FullPath: "/v2/process-instances/{processInstanceKey}/sequence-flows",
 		Tag: "Process instance", Summary: "Get the flows an instance took", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceSequenceFlows != nil },
@@ -3731,7 +4861,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getProcessInstanceStatistics", Method: "GET", Path: "/process-instances/{processInstanceKey}/statistics/element-instances",
+		ID: "getProcessInstanceStatistics", Method: "GET", Path: "/process-instances/{processInstanceKey}/statistics/element-instances", FullPath: "/v2/process-instances/{processInstanceKey}/statistics/element-instances",
 		Tag: "Process instance", Summary: "Count element instances of an instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceStatistics != nil },
@@ -3740,35 +4870,73 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getResource", Method: "GET", Path: "/resources/{resourceKey}",
+		ID: "getProcessInstanceWaitStateStatistics", Method: "GET", Path: "/process-instances/{processInstanceKey}/statistics/wait-states", FullPath: "/v2/process-instances/{processInstanceKey}/statistics/wait-states",
+		Tag: "Process instance", Summary: "Count the wait states of an instance", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceWaitStateStatistics != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetProcessInstanceWaitStateStatistics)
+		},
+	},
+	{
+		ID: "suspendProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/suspension", FullPath: "/v2/process-instances/{processInstanceKey}/suspension",
+		Tag: "Process instance", Summary: "Suspend a process instance", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.SuspendProcessInstance != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.SuspendProcessInstance)
+		},
+	},
+	{
+		ID: "searchResources", Method: "POST", Path: "/resources/search", FullPath: "/v2/resources/search",
+		Tag: "Resource", Summary: "Search resources", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.SearchResources != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchResources)
+		},
+	},
+	{
+		ID: "getResource", Method: "GET", Path: "/resources/{resourceKey}", FullPath: "/v2/resources/{resourceKey}",
 		Tag: "Resource", Summary: "Get a resource", Since: "8.7",
-		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
+		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetResource != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveJSON(ctx, q, 200, false, h.GetResource)
 		},
 	},
 	{
-		ID: "getResourceContent", Method: "GET", Path: "/resources/{resourceKey}/content",
+		ID: "getResourceContent", Method: "GET", Path: "/resources/{resourceKey}/content", FullPath: "/v2/resources/{resourceKey}/content",
 		Tag: "Resource", Summary: "Get the content of a resource", Since: "8.7",
-		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
+		Statuses: []int{200, 400, 401, 403, 404, 406, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetResourceContent != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveRaw(ctx, q, 200, false, h.GetResourceContent)
 		},
 	},
 	{
-		ID: "deleteResource", Method: "POST", Path: "/resources/{resourceKey}/deletion",
+		ID: "getResourceContentBinary", Method: "GET", Path: "/resources/{resourceKey}/content/binary", FullPath: "/v2/resources/{resourceKey}/content/binary",
+		Tag: "Resource", Summary: "Download a resource", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
+		isImplemented: func(h *Handlers) bool { return h.GetResourceContentBinary != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveRaw(ctx, q, 200, false, h.GetResourceContentBinary)
+		},
+	},
+	{
+		ID: "deleteResource", Method: "POST", Path: "/resources/{resourceKey}/deletion", FullPath: "/v2/resources/{resourceKey}/deletion",
 		Tag: "Resource", Summary: "Delete a resource", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
-		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		Statuses: []int{200, 400, 401, 403, 404, 409, 500, 503}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteResource != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveJSON(ctx, q, 200, false, h.DeleteResource)
 		},
 	},
 	{
-		ID: "createRole", Method: "POST", Path: "/roles",
+		ID: "createRole", Method: "POST", Path: "/roles", FullPath: "/v2/roles",
 		Tag: "Role", Summary: "Create a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{201, 400, 401, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
@@ -3778,7 +4946,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchRoles", Method: "POST", Path: "/roles/search",
+		ID: "searchRoles", Method: "POST", Path: "/roles/search", FullPath: "/v2/roles/search",
 		Tag: "Role", Summary: "Search roles", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -3788,7 +4956,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getRole", Method: "GET", Path: "/roles/{roleId}",
+		ID: "getRole", Method: "GET", Path: "/roles/{roleId}", FullPath: "/v2/roles/{roleId}",
 		Tag: "Role", Summary: "Get a role", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetRole != nil },
@@ -3797,7 +4965,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateRole", Method: "PUT", Path: "/roles/{roleId}",
+		ID: "updateRole", Method: "PUT", Path: "/roles/{roleId}", FullPath: "/v2/roles/{roleId}",
 		Tag: "Role", Summary: "Update a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -3807,7 +4975,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteRole", Method: "DELETE", Path: "/roles/{roleId}",
+		ID: "deleteRole", Method: "DELETE", Path: "/roles/{roleId}", FullPath: "/v2/roles/{roleId}",
 		Tag: "Role", Summary: "Delete a role", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteRole != nil },
@@ -3816,7 +4984,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchClientsForRole", Method: "POST", Path: "/roles/{roleId}/clients/search",
+		ID: "searchClientsForRole", Method: "POST", Path: "/roles/{roleId}/clients/search", FullPath: "/v2/roles/{roleId}/clients/search",
 		Tag: "Role", Summary: "Search clients of a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3826,7 +4994,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignRoleToClient", Method: "PUT", Path: "/roles/{roleId}/clients/{clientId}",
+		ID: "assignRoleToClient", Method: "PUT", Path: "/roles/{roleId}/clients/{clientId}", FullPath: "/v2/roles/{roleId}/clients/{clientId}",
 		Tag: "Role", Summary: "Assign a role to a client", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignRoleToClient != nil },
@@ -3835,7 +5003,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignRoleFromClient", Method: "DELETE", Path: "/roles/{roleId}/clients/{clientId}",
+		ID: "unassignRoleFromClient", Method: "DELETE", Path: "/roles/{roleId}/clients/{clientId}", FullPath: "/v2/roles/{roleId}/clients/{clientId}",
 		Tag: "Role", Summary: "Unassign a role from a client", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromClient != nil },
@@ -3844,7 +5012,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchGroupsForRole", Method: "POST", Path: "/roles/{roleId}/groups/search",
+		ID: "searchGroupsForRole", Method: "POST", Path: "/roles/{roleId}/groups/search", FullPath: "/v2/roles/{roleId}/groups/search",
 		Tag: "Role", Summary: "Search groups of a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3854,7 +5022,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignRoleToGroup", Method: "PUT", Path: "/roles/{roleId}/groups/{groupId}",
+		ID: "assignRoleToGroup", Method: "PUT", Path: "/roles/{roleId}/groups/{groupId}", FullPath: "/v2/roles/{roleId}/groups/{groupId}",
 		Tag: "Role", Summary: "Assign a role to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignRoleToGroup != nil },
@@ -3863,7 +5031,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignRoleFromGroup", Method: "DELETE", Path: "/roles/{roleId}/groups/{groupId}",
+		ID: "unassignRoleFromGroup", Method: "DELETE", Path: "/roles/{roleId}/groups/{groupId}", FullPath: "/v2/roles/{roleId}/groups/{groupId}",
 		Tag: "Role", Summary: "Unassign a role from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromGroup != nil },
@@ -3872,7 +5040,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchMappingRulesForRole", Method: "POST", Path: "/roles/{roleId}/mapping-rules/search",
+		ID: "searchMappingRulesForRole", Method: "POST", Path: "/roles/{roleId}/mapping-rules/search", FullPath: "/v2/roles/{roleId}/mapping-rules/search",
 		Tag: "Role", Summary: "Search mapping rules of a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3882,7 +5050,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignRoleToMappingRule", Method: "PUT", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}",
+		ID: "assignRoleToMappingRule", Method: "PUT", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}", FullPath: "/v2/roles/{roleId}/mapping-rules/{mappingRuleId}",
 		Tag: "Role", Summary: "Assign a role to a mapping rule", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignRoleToMappingRule != nil },
@@ -3891,7 +5059,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignRoleFromMappingRule", Method: "DELETE", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}",
+		ID: "unassignRoleFromMappingRule", Method: "DELETE", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}", FullPath: "/v2/roles/{roleId}/mapping-rules/{mappingRuleId}",
 		Tag: "Role", Summary: "Unassign a role from a mapping rule", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromMappingRule != nil },
@@ -3900,7 +5068,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchUsersForRole", Method: "POST", Path: "/roles/{roleId}/users/search",
+		ID: "searchUsersForRole", Method: "POST", Path: "/roles/{roleId}/users/search", FullPath: "/v2/roles/{roleId}/users/search",
 		Tag: "Role", Summary: "Search users of a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3910,7 +5078,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignRoleToUser", Method: "PUT", Path: "/roles/{roleId}/users/{username}",
+		ID: "assignRoleToUser", Method: "PUT", Path: "/roles/{roleId}/users/{username}", FullPath: "/v2/roles/{roleId}/users/{username}",
 		Tag: "Role", Summary: "Assign a role to a user", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignRoleToUser != nil },
@@ -3919,7 +5087,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignRoleFromUser", Method: "DELETE", Path: "/roles/{roleId}/users/{username}",
+		ID: "unassignRoleFromUser", Method: "DELETE", Path: "/roles/{roleId}/users/{username}", FullPath: "/v2/roles/{roleId}/users/{username}",
 		Tag: "Role", Summary: "Unassign a role from a user", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromUser != nil },
@@ -3928,17 +5096,37 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createAdminUser", Method: "POST", Path: "/setup/user",
+		ID: "resolveSecrets", Method: "POST", Path: "/secrets/resolve", FullPath: "/v2/secrets/resolve",
+		Tag: "Secret", Summary: "Resolve secrets", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{200, 400, 401, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ResolveSecrets != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ResolveSecrets)
+		},
+	},
+	{
+		ID: "listSecrets", Method: "POST", Path: "/secrets/list", FullPath: "/v2/secrets/list",
+		Tag: "Secret", Summary: "List secrets", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ListSecrets != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ListSecrets)
+		},
+	},
+	{
+		ID: "createAdminUser", Method: "POST", Path: "/setup/user", FullPath: "/v2/setup/user",
 		Tag: "Setup", Summary: "Create the first administrator", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
-		Statuses: []int{201, 400, 403, 500, 503}, Success: 201, EventuallyConsistent: false,
+		Statuses: []int{201, 400, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.CreateAdminUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveJSON(ctx, q, 201, false, h.CreateAdminUser)
 		},
 	},
 	{
-		ID: "broadcastSignal", Method: "POST", Path: "/signals/broadcast",
+		ID: "broadcastSignal", Method: "POST", Path: "/signals/broadcast", FullPath: "/v2/signals/broadcast",
 		Tag: "Signal", Summary: "Broadcast a signal", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -3948,7 +5136,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getStatus", Method: "GET", Path: "/status",
+		ID: "getStatus", Method: "GET", Path: "/status", FullPath: "/v2/status",
 		Tag: "Cluster", Summary: "Get the status of the cluster", Since: "8.8",
 		Statuses: []int{204, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.GetStatus != nil },
@@ -3957,7 +5145,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getUsageMetrics", Method: "GET", Path: "/system/usage-metrics",
+		ID: "getUsageMetrics", Method: "GET", Path: "/system/usage-metrics", FullPath: "/v2/system/usage-metrics",
 		Tag: "System", Summary: "Get usage metrics", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetUsageMetrics != nil },
@@ -3966,7 +5154,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getSystemConfiguration", Method: "GET", Path: "/system/configuration",
+		ID: "getSystemConfiguration", Method: "GET", Path: "/system/configuration", FullPath: "/v2/system/configuration",
 		Tag: "System", Summary: "Get the configuration", Since: "8.9",
 		Statuses: []int{200, 401, 500}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.GetSystemConfiguration != nil },
@@ -3975,7 +5163,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createTenant", Method: "POST", Path: "/tenants",
+		ID: "createTenant", Method: "POST", Path: "/tenants", FullPath: "/v2/tenants",
 		Tag: "Tenant", Summary: "Create a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 404, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
@@ -3985,7 +5173,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchTenants", Method: "POST", Path: "/tenants/search",
+		ID: "searchTenants", Method: "POST", Path: "/tenants/search", FullPath: "/v2/tenants/search",
 		Tag: "Tenant", Summary: "Search tenants", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -3995,7 +5183,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getTenant", Method: "GET", Path: "/tenants/{tenantId}",
+		ID: "getTenant", Method: "GET", Path: "/tenants/{tenantId}", FullPath: "/v2/tenants/{tenantId}",
 		Tag: "Tenant", Summary: "Get a tenant", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetTenant != nil },
@@ -4004,7 +5192,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateTenant", Method: "PUT", Path: "/tenants/{tenantId}",
+		ID: "updateTenant", Method: "PUT", Path: "/tenants/{tenantId}", FullPath: "/v2/tenants/{tenantId}",
 		Tag: "Tenant", Summary: "Update a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -4014,7 +5202,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteTenant", Method: "DELETE", Path: "/tenants/{tenantId}",
+		ID: "deleteTenant", Method: "DELETE", Path: "/tenants/{tenantId}", FullPath: "/v2/tenants/{tenantId}",
 		Tag: "Tenant", Summary: "Delete a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteTenant != nil },
@@ -4023,7 +5211,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchClientsForTenant", Method: "POST", Path: "/tenants/{tenantId}/clients/search",
+		ID: "searchClientsForTenant", Method: "POST", Path: "/tenants/{tenantId}/clients/search", FullPath: "/v2/tenants/{tenantId}/clients/search",
 		Tag: "Tenant", Summary: "Search clients of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
@@ -4033,7 +5221,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignClientToTenant", Method: "PUT", Path: "/tenants/{tenantId}/clients/{clientId}",
+		ID: "assignClientToTenant", Method: "PUT", Path: "/tenants/{tenantId}/clients/{clientId}", FullPath: "/v2/tenants/{tenantId}/clients/{clientId}",
 		Tag: "Tenant", Summary: "Add a client to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignClientToTenant != nil },
@@ -4042,7 +5230,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignClientFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/clients/{clientId}",
+		ID: "unassignClientFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/clients/{clientId}", FullPath: "/v2/tenants/{tenantId}/clients/{clientId}",
 		Tag: "Tenant", Summary: "Remove a client from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignClientFromTenant != nil },
@@ -4051,7 +5239,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchGroupIdsForTenant", Method: "POST", Path: "/tenants/{tenantId}/groups/search",
+		ID: "searchGroupIdsForTenant", Method: "POST", Path: "/tenants/{tenantId}/groups/search", FullPath: "/v2/tenants/{tenantId}/groups/search",
 		Tag: "Tenant", Summary: "Search groups of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
@@ -4061,7 +5249,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignGroupToTenant", Method: "PUT", Path: "/tenants/{tenantId}/groups/{groupId}",
+		ID: "assignGroupToTenant", Method: "PUT", Path: "/tenants/{tenantId}/groups/{groupId}", FullPath: "/v2/tenants/{tenantId}/groups/{groupId}",
 		Tag: "Tenant", Summary: "Add a group to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignGroupToTenant != nil },
@@ -4070,7 +5258,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignGroupFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/groups/{groupId}",
+		ID: "unassignGroupFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/groups/{groupId}", FullPath: "/v2/tenants/{tenantId}/groups/{groupId}",
 		Tag: "Tenant", Summary: "Remove a group from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignGroupFromTenant != nil },
@@ -4079,7 +5267,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchMappingRulesForTenant", Method: "POST", Path: "/tenants/{tenantId}/mapping-rules/search",
+		ID: "searchMappingRulesForTenant", Method: "POST", Path: "/tenants/{tenantId}/mapping-rules/search", FullPath: "/v2/tenants/{tenantId}/mapping-rules/search",
 		Tag: "Tenant", Summary: "Search mapping rules of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
@@ -4089,7 +5277,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignMappingRuleToTenant", Method: "PUT", Path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}",
+		ID: "assignMappingRuleToTenant", Method: "PUT", Path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}", FullPath: "/v2/tenants/{tenantId}/mapping-rules/{mappingRuleId}",
 		Tag: "Tenant", Summary: "Add a mapping rule to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignMappingRuleToTenant != nil },
@@ -4098,7 +5286,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignMappingRuleFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}",
+		ID: "unassignMappingRuleFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}", FullPath: "/v2/tenants/{tenantId}/mapping-rules/{mappingRuleId}",
 		Tag: "Tenant", Summary: "Remove a mapping rule from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignMappingRuleFromTenant != nil },
@@ -4107,7 +5295,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchRolesForTenant", Method: "POST", Path: "/tenants/{tenantId}/roles/search",
+		ID: "searchRolesForTenant", Method: "POST", Path: "/tenants/{tenantId}/roles/search", FullPath: "/v2/tenants/{tenantId}/roles/search",
 		Tag: "Tenant", Summary: "Search roles of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
@@ -4117,7 +5305,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignRoleToTenant", Method: "PUT", Path: "/tenants/{tenantId}/roles/{roleId}",
+		ID: "assignRoleToTenant", Method: "PUT", Path: "/tenants/{tenantId}/roles/{roleId}", FullPath: "/v2/tenants/{tenantId}/roles/{roleId}",
 		Tag: "Tenant", Summary: "Add a role to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignRoleToTenant != nil },
@@ -4126,7 +5314,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignRoleFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/roles/{roleId}",
+		ID: "unassignRoleFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/roles/{roleId}", FullPath: "/v2/tenants/{tenantId}/roles/{roleId}",
 		Tag: "Tenant", Summary: "Remove a role from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromTenant != nil },
@@ -4135,7 +5323,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchUsersForTenant", Method: "POST", Path: "/tenants/{tenantId}/users/search",
+		ID: "searchUsersForTenant", Method: "POST", Path: "/tenants/{tenantId}/users/search", FullPath: "/v2/tenants/{tenantId}/users/search",
 		Tag: "Tenant", Summary: "Search users of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
@@ -4145,7 +5333,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignUserToTenant", Method: "PUT", Path: "/tenants/{tenantId}/users/{username}",
+		ID: "assignUserToTenant", Method: "PUT", Path: "/tenants/{tenantId}/users/{username}", FullPath: "/v2/tenants/{tenantId}/users/{username}",
 		Tag: "Tenant", Summary: "Add a user to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.AssignUserToTenant != nil },
@@ -4154,7 +5342,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignUserFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/users/{username}",
+		ID: "unassignUserFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/users/{username}", FullPath: "/v2/tenants/{tenantId}/users/{username}",
 		Tag: "Tenant", Summary: "Remove a user from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignUserFromTenant != nil },
@@ -4163,7 +5351,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getTopology", Method: "GET", Path: "/topology",
+		ID: "getTopology", Method: "GET", Path: "/topology", FullPath: "/v2/topology",
 		Tag: "Cluster", Summary: "Get the topology", Since: "8.5",
 		Statuses: []int{200, 401, 500}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.GetTopology != nil },
@@ -4172,7 +5360,200 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "createUser", Method: "POST", Path: "/users",
+		ID: "changeClusterMode", Method: "PATCH", Path: "/mode", FullPath: "/v2/mode",
+		Tag: "Recovery", Summary: "Change the cluster mode", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ChangeClusterMode != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ChangeClusterMode)
+		},
+	},
+	{
+		ID: "restore", Method: "POST", Path: "/restore", FullPath: "/v2/restore",
+		Tag: "Recovery", Summary: "Restore a backup", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{202, 400, 401, 403, 404, 409, 500}, Success: 202, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.Restore != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 202, false, h.Restore)
+		},
+	},
+	{
+		ID: "getRestoreStatus", Method: "GET", Path: "/restore", FullPath: "/v2/restore",
+		Tag: "Recovery", Summary: "Get the restore status", Since: "8.10",
+		Statuses: []int{200, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetRestoreStatus != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetRestoreStatus)
+		},
+	},
+	{
+		ID: "getClusterExportingStatus", Method: "GET", Path: "/cluster/v2/exporting", FullPath: "/cluster/v2/exporting",
+		Tag: "Exporting", Summary: "Get the exporting status (all physical tenants)", Since: "8.10",
+		Statuses: []int{200, 401, 403, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetClusterExportingStatus != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetClusterExportingStatus)
+		},
+	},
+	{
+		ID: "pauseClusterExporting", Method: "POST", Path: "/cluster/v2/exporting/pause", FullPath: "/cluster/v2/exporting/pause",
+		Tag: "Exporting", Summary: "Pause exporting (all physical tenants)", Since: "8.10",
+		Statuses: []int{204, 400, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.PauseClusterExporting != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.PauseClusterExporting)
+		},
+	},
+	{
+		ID: "resumeClusterExporting", Method: "POST", Path: "/cluster/v2/exporting/resume", FullPath: "/cluster/v2/exporting/resume",
+		Tag: "Exporting", Summary: "Resume exporting (all physical tenants)", Since: "8.10",
+		Statuses: []int{204, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ResumeClusterExporting != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.ResumeClusterExporting)
+		},
+	},
+	{
+		ID: "takeRuntimeBackupAsClusterAdmin", Method: "POST", Path: "/cluster/v2/backups/runtime", FullPath: "/cluster/v2/backups/runtime",
+		Tag: "Backup", Summary: "Take a runtime backup (all physical tenants)", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{202, 400, 401, 403, 404, 409, 500, 502, 503, 504}, Success: 202, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.TakeRuntimeBackupAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveWithStatus(ctx, q, 202, h.TakeRuntimeBackupAsClusterAdmin)
+		},
+	},
+	{
+		ID: "listRuntimeBackupsAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/runtime", FullPath: "/cluster/v2/backups/runtime",
+		Tag: "Backup", Summary: "List runtime backups (all physical tenants)", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ListRuntimeBackupsAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ListRuntimeBackupsAsClusterAdmin)
+		},
+	},
+	{
+		ID: "getRuntimeBackupStateAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/runtime/state", FullPath: "/cluster/v2/backups/runtime/state",
+		Tag: "Backup", Summary: "Get the backup state (all physical tenants)", Since: "8.10",
+		Statuses: []int{200, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetRuntimeBackupStateAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetRuntimeBackupStateAsClusterAdmin)
+		},
+	},
+	{
+		ID: "deleteRuntimeBackupStateAsClusterAdmin", Method: "DELETE", Path: "/cluster/v2/backups/runtime/state", FullPath: "/cluster/v2/backups/runtime/state",
+		Tag: "Backup", Summary: "Reset the backup state (all physical tenants)", Since: "8.10",
+		Statuses: []int{204, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.DeleteRuntimeBackupStateAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.DeleteRuntimeBackupStateAsClusterAdmin)
+		},
+	},
+	{
+		ID: "syncRuntimeBackupStateAsClusterAdmin", Method: "POST", Path: "/cluster/v2/backups/runtime/state/sync", FullPath: "/cluster/v2/backups/runtime/state/sync",
+		Tag: "Backup", Summary: "Reload the backup state (all physical tenants)", Since: "8.10",
+		Statuses: []int{200, 401, 403, 404, 500, 503, 504}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.SyncRuntimeBackupStateAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SyncRuntimeBackupStateAsClusterAdmin)
+		},
+	},
+	{
+		ID: "getRuntimeBackupAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/runtime/{backupId}", FullPath: "/cluster/v2/backups/runtime/{backupId}",
+		Tag: "Backup", Summary: "Get a runtime backup (all physical tenants)", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetRuntimeBackupAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetRuntimeBackupAsClusterAdmin)
+		},
+	},
+	{
+		ID: "deleteRuntimeBackupAsClusterAdmin", Method: "DELETE", Path: "/cluster/v2/backups/runtime/{backupId}", FullPath: "/cluster/v2/backups/runtime/{backupId}",
+		Tag: "Backup", Summary: "Delete a runtime backup (all physical tenants)", Since: "8.10",
+		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.DeleteRuntimeBackupAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.DeleteRuntimeBackupAsClusterAdmin)
+		},
+	},
+	{
+		ID: "takeHistoryBackupAsClusterAdmin", Method: "POST", Path: "/cluster/v2/backups/history", FullPath: "/cluster/v2/backups/history",
+		Tag: "Backup", Summary: "Take a history backup (all physical tenants)", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{202, 400, 401, 403, 404, 409, 500, 503}, Success: 202, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.TakeHistoryBackupAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 202, false, h.TakeHistoryBackupAsClusterAdmin)
+		},
+	},
+	{
+		ID: "listHistoryBackupsAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/history", FullPath: "/cluster/v2/backups/history",
+		Tag: "Backup", Summary: "List history backups (all physical tenants)", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ListHistoryBackupsAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ListHistoryBackupsAsClusterAdmin)
+		},
+	},
+	{
+		ID: "getHistoryBackupAsClusterAdmin", Method: "GET", Path: "/cluster/v2/backups/history/{backupId}", FullPath: "/cluster/v2/backups/history/{backupId}",
+		Tag: "Backup", Summary: "Get a history backup (all physical tenants)", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetHistoryBackupAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetHistoryBackupAsClusterAdmin)
+		},
+	},
+	{
+		ID: "deleteHistoryBackupAsClusterAdmin", Method: "DELETE", Path: "/cluster/v2/backups/history/{backupId}", FullPath: "/cluster/v2/backups/history/{backupId}",
+		Tag: "Backup", Summary: "Delete a history backup (all physical tenants)", Since: "8.10",
+		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.DeleteHistoryBackupAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.DeleteHistoryBackupAsClusterAdmin)
+		},
+	},
+	{
+		ID: "changeClusterModeAsClusterAdmin", Method: "PATCH", Path: "/cluster/v2/mode", FullPath: "/cluster/v2/mode",
+		Tag: "Recovery", Summary: "Change the cluster mode (all physical tenants)", Since: "8.10",
+		Statuses: []int{200, 400, 401, 403, 404, 409, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.ChangeClusterModeAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.ChangeClusterModeAsClusterAdmin)
+		},
+	},
+	{
+		ID: "restoreAsClusterAdmin", Method: "POST", Path: "/cluster/v2/restore", FullPath: "/cluster/v2/restore",
+		Tag: "Recovery", Summary: "Restore a backup (all physical tenants)", Since: "8.10",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{202, 400, 401, 403, 404, 409, 500}, Success: 202, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.RestoreAsClusterAdmin != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 202, false, h.RestoreAsClusterAdmin)
+		},
+	},
+	{
+		ID: "getClusterStatus", Method: "GET", Path: "/cluster/v2/status", FullPath: "/cluster/v2/status",
+		Tag: "Cluster", Summary: "Get the cluster status", Since: "8.10",
+		Statuses: []int{200, 503}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetClusterStatus != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveWithStatus(ctx, q, 200, h.GetClusterStatus)
+		},
+	},
+	{
+		ID: "getClusterTopology", Method: "GET", Path: "/cluster/v2/topology", FullPath: "/cluster/v2/topology",
+		Tag: "Cluster", Summary: "Get the cluster topology", Since: "8.10",
+		Statuses: []int{200, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetClusterTopology != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetClusterTopology)
+		},
+	},
+	{
+		ID: "createUser", Method: "POST", Path: "/users", FullPath: "/v2/users",
 		Tag: "User", Summary: "Create a user", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
@@ -4182,7 +5563,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchUsers", Method: "POST", Path: "/users/search",
+		ID: "searchUsers", Method: "POST", Path: "/users/search", FullPath: "/v2/users/search",
 		Tag: "User", Summary: "Search users", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -4192,7 +5573,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getUser", Method: "GET", Path: "/users/{username}",
+		ID: "getUser", Method: "GET", Path: "/users/{username}", FullPath: "/v2/users/{username}",
 		Tag: "User", Summary: "Get a user", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetUser != nil },
@@ -4201,7 +5582,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateUser", Method: "PUT", Path: "/users/{username}",
+		ID: "updateUser", Method: "PUT", Path: "/users/{username}", FullPath: "/v2/users/{username}",
 		Tag: "User", Summary: "Update a user", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
@@ -4211,7 +5592,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "deleteUser", Method: "DELETE", Path: "/users/{username}",
+		ID: "deleteUser", Method: "DELETE", Path: "/users/{username}", FullPath: "/v2/users/{username}",
 		Tag: "User", Summary: "Delete a user", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.DeleteUser != nil },
@@ -4220,7 +5601,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchUserTasks", Method: "POST", Path: "/user-tasks/search",
+		ID: "searchUserTasks", Method: "POST", Path: "/user-tasks/search", FullPath: "/v2/user-tasks/search",
 		Tag: "User task", Summary: "Search user tasks", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -4230,7 +5611,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getUserTask", Method: "GET", Path: "/user-tasks/{userTaskKey}",
+		ID: "getUserTask", Method: "GET", Path: "/user-tasks/{userTaskKey}", FullPath: "/v2/user-tasks/{userTaskKey}",
 		Tag: "User task", Summary: "Get a user task", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetUserTask != nil },
@@ -4239,7 +5620,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateUserTask", Method: "PATCH", Path: "/user-tasks/{userTaskKey}",
+		ID: "updateUserTask", Method: "PATCH", Path: "/user-tasks/{userTaskKey}", FullPath: "/v2/user-tasks/{userTaskKey}",
 		Tag: "User task", Summary: "Update a user task", Since: "8.5",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
@@ -4249,7 +5630,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "unassignUserTask", Method: "DELETE", Path: "/user-tasks/{userTaskKey}/assignee",
+		ID: "unassignUserTask", Method: "DELETE", Path: "/user-tasks/{userTaskKey}/assignee", FullPath: "/v2/user-tasks/{userTaskKey}/assignee",
 		Tag: "User task", Summary: "Unassign a user task", Since: "8.5",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.UnassignUserTask != nil },
@@ -4258,7 +5639,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "assignUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/assignment",
+		ID: "assignUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/assignment", FullPath: "/v2/user-tasks/{userTaskKey}/assignment",
 		Tag: "User task", Summary: "Assign a user task", Since: "8.5",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
@@ -4268,7 +5649,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchUserTaskAuditLogs", Method: "POST", Path: "/user-tasks/{userTaskKey}/audit-logs/search",
+		ID: "searchUserTaskAuditLogs", Method: "POST", Path: "/user-tasks/{userTaskKey}/audit-logs/search", FullPath: "/v2/user-tasks/{userTaskKey}/audit-logs/search",
 		Tag: "User task", Summary: "Search the audit log of a user task", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -4278,7 +5659,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "completeUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/completion",
+		ID: "completeUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/completion", FullPath: "/v2/user-tasks/{userTaskKey}/completion",
 		Tag: "User task", Summary: "Complete a user task", Since: "8.5",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
@@ -4288,7 +5669,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchUserTaskEffectiveVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/effective-variables/search",
+		ID: "searchUserTaskEffectiveVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/effective-variables/search", FullPath: "/v2/user-tasks/{userTaskKey}/effective-variables/search",
 		Tag: "User task", Summary: "Search the effective variables of a user task", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -4298,7 +5679,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getUserTaskForm", Method: "GET", Path: "/user-tasks/{userTaskKey}/form",
+		ID: "getUserTaskForm", Method: "GET", Path: "/user-tasks/{userTaskKey}/form", FullPath: "/v2/user-tasks/{userTaskKey}/form",
 		Tag: "User task", Summary: "Get the form of a user task", Since: "8.8",
 		Statuses: []int{200, 204, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetUserTaskForm != nil },
@@ -4307,7 +5688,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchUserTaskVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/variables/search",
+		ID: "searchUserTaskVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/variables/search", FullPath: "/v2/user-tasks/{userTaskKey}/variables/search",
 		Tag: "User task", Summary: "Search the variables of a user task", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
@@ -4317,7 +5698,7 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "searchVariables", Method: "POST", Path: "/variables/search",
+		ID: "searchVariables", Method: "POST", Path: "/variables/search", FullPath: "/v2/variables/search",
 		Tag: "Variable", Summary: "Search variables", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
@@ -4327,12 +5708,49 @@ var Operations = [...]Operation{
 		},
 	},
 	{
-		ID: "getVariable", Method: "GET", Path: "/variables/{variableKey}",
+		ID: "getVariable", Method: "GET", Path: "/variables/{variableKey}", FullPath: "/v2/variables/{variableKey}",
 		Tag: "Variable", Summary: "Get a variable", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveJSON(ctx, q, 200, false, h.GetVariable)
+		},
+	},
+	{
+		ID: "triggerClusterRebalance", Method: "POST", Path: "/cluster/v2/rebalance", FullPath: "/cluster/v2/rebalance",
+		Tag: "Cluster", Summary: "Rebalance the cluster", Since: "8.10",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{202, 400, 401, 403, 409, 500, 502, 503, 504}, Success: 202, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.TriggerClusterRebalance != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 202, false, h.TriggerClusterRebalance)
+		},
+	},
+	{
+		ID: "getClusterRebalance", Method: "GET", Path: "/cluster/v2/rebalance", FullPath: "/cluster/v2/rebalance",
+		Tag: "Cluster", Summary: "Get the cluster's balance", Since: "8.10",
+		Statuses: []int{200, 401, 403, 500, 502, 503, 504}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetClusterRebalance != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetClusterRebalance)
+		},
+	},
+	{
+		ID: "cancelClusterRebalance", Method: "DELETE", Path: "/cluster/v2/rebalance", FullPath: "/cluster/v2/rebalance",
+		Tag: "Cluster", Summary: "Cancel a rebalance", Since: "8.10",
+		Statuses: []int{200, 401, 403, 500, 502, 503, 504}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.CancelClusterRebalance != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.CancelClusterRebalance)
+		},
+	},
+	{
+		ID: "getClusterUpgradeStatus", Method: "GET", Path: "/cluster/v2/status/upgrade", FullPath: "/cluster/v2/status/upgrade",
+		Tag: "Cluster", Summary: "Get the upgrade status", Since: "8.10",
+		Statuses: []int{200}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.GetClusterUpgradeStatus != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.GetClusterUpgradeStatus)
 		},
 	},
 }

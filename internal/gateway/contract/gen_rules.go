@@ -2,11 +2,23 @@
 
 package contract
 
+import (
+	"regexp"
+)
+
 var (
-	listRule1   = listRule{max: 10}
-	stringRule2 = stringRule{min: 1, max: 100, match: isTag, shape: "a tag that begins with a letter, followed by letters, digits, '_', '-', ':' and '.'"}
-	stringRule3 = stringRule{min: 1, max: 256, match: isIdentityID, shape: "an id without control characters"}
-	stringRule4 = stringRule{min: 1, match: isXMLName, shape: "an id that begins with a letter or an underscore, followed by letters, digits, '_', '-' and '.'"}
-	stringRule5 = stringRule{min: 3, max: 30, match: isNumberPair, shape: "two whole numbers joined by '-'"}
-	stringRule6 = stringRule{min: 1, max: 256}
+	stringRule1  = stringRule{min: 1, match: isXMLName, shape: "an id that begins with a letter or an underscore, followed by letters, digits, '_', '-' and '.'"}
+	stringRule2  = stringRule{min: 1}
+	listRule3    = listRule{min: 1}
+	stringRule4  = stringRule{min: 1, max: 256}
+	listRule5    = listRule{max: 10}
+	stringRule6  = stringRule{min: 1, max: 100, match: isTag, shape: "a tag that begins with a letter, followed by letters, digits, '_', '-', ':' and '.'"}
+	stringRule7  = stringRule{min: 1, max: 256, match: isIdentityID, shape: "an id without control characters"}
+	stringRule8  = stringRule{min: 1, max: 256, match: regexp.MustCompile("^[a-zA-Z0-9_~@.+-]+$").MatchString, shape: "a match of ^[a-zA-Z0-9_~@.+-]+$"}
+	listRule9    = listRule{max: 100}
+	stringRule10 = stringRule{min: 1, max: 256, match: regexp.MustCompile("^[a-zA-Z0-9_~@.+\\-]+$").MatchString, shape: "a match of ^[a-zA-Z0-9_~@.+\\-]+$"}
+	stringRule11 = stringRule{min: 3, max: 30, match: isNumberPair, shape: "two whole numbers joined by '-'"}
+	listRule12   = listRule{max: 20}
+	stringRule13 = stringRule{max: 256}
+	stringRule14 = stringRule{match: regexp.MustCompile("^\\d*\\*$").MatchString, shape: "a match of ^\\d*\\*$"}
 )

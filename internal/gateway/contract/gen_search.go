@@ -3,6 +3,57 @@
 package contract
 
 // Conditions returns the filter's conditions, all of which must match.
+func (v *AgentDefinitionFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "agentDefinitionKey", v.AgentDefinitionKey, numberValue[AgentDefinitionKey])
+	c = addFilter(c, "agentType", v.AgentType, stringValue[AgentDefinitionType])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
+	c = addFilter(c, "processDefinitionVersion", v.ProcessDefinitionVersion, numberValue[int32])
+	c = addFilter(c, "processDefinitionVersionTag", v.ProcessDefinitionVersionTag, stringValue[string])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *AgentInstanceFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "agentInstanceKey", v.AgentInstanceKey, numberValue[AgentInstanceKey])
+	c = addFilter(c, "agentDefinitionKey", v.AgentDefinitionKey, numberValue[AgentDefinitionKey])
+	c = addFilter(c, "status", v.Status, stringValue[AgentInstanceStatus])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
+	c = addFilter(c, "rootProcessInstanceKey", v.RootProcessInstanceKey, numberValue[ProcessInstanceKey])
+	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
+	c = addFilter(c, "creationDate", v.CreationDate, timeValue)
+	c = addFilter(c, "lastUpdatedDate", v.LastUpdatedDate, timeValue)
+	c = addFilter(c, "completionDate", v.CompletionDate, timeValue)
+	for _, f := range v.ElementInstanceKeys {
+		c = addFilter(c, "elementInstanceKeys", f, numberValue[ElementInstanceKey])
+	}
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "processDefinitionVersion", v.ProcessDefinitionVersion, numberValue[int32])
+	c = addFilter(c, "processDefinitionVersionTag", v.ProcessDefinitionVersionTag, stringValue[string])
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *AgentInstanceHistoryFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "historyItemKey", v.HistoryItemKey, numberValue[AgentHistoryItemKey])
+	c = addFilter(c, "role", v.Role, stringValue[AgentInstanceHistoryRole])
+	c = addFilter(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
+	c = addFilter(c, "jobKey", v.JobKey, numberValue[JobKey])
+	c = addFilter(c, "loopIteration", v.LoopIteration, numberValue[int32])
+	c = addFilter(c, "commitStatus", v.CommitStatus, stringValue[AgentInstanceHistoryCommitStatus])
+	c = addFilter(c, "producedAt", v.ProducedAt, timeValue)
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
 func (v *AuditLogFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "auditLogKey", v.AuditLogKey, numberValue[AuditLogKey])
@@ -34,6 +85,8 @@ func (v *AuditLogFilter) Conditions() []Condition {
 	c = addFilter(c, "relatedEntityKey", v.RelatedEntityKey, stringValue[string])
 	c = addFilter(c, "relatedEntityType", v.RelatedEntityType, stringValue[AuditLogEntityType])
 	c = addFilter(c, "entityDescription", v.EntityDescription, stringValue[string])
+	c = addFilter(c, "inboundChannelType", v.InboundChannelType, stringValue[string])
+	c = addFilter(c, "inboundChannelToolName", v.InboundChannelToolName, stringValue[string])
 	return c
 }
 
@@ -55,6 +108,7 @@ func (v *BaseProcessInstanceFilterFields) Conditions() []Condition {
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
 	c = addFilter(c, "state", v.State, stringValue[ProcessInstanceState])
 	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addFilter(c, "suspendedDate", v.SuspendedDate, timeValue)
 	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addVariables(c, "variables", v.Variables)
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
@@ -103,12 +157,15 @@ func (v *ClusterVariableSearchQueryFilterRequest) Conditions() []Condition {
 	c = addFilter(c, "scope", v.Scope, stringValue[ClusterVariableScope])
 	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addEqual(c, "isTruncated", v.IsTruncated, boolValue)
+	c = addEntries(c, "metadata", v.Metadata)
+	c = addFilter(c, "kind", v.Kind, stringValue[ClusterVariableKind])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *CorrelatedMessageSubscriptionFilter) Conditions() []Condition {
 	var c []Condition
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
 	c = addFilter(c, "correlationKey", v.CorrelationKey, stringValue[string])
 	c = addFilter(c, "correlationTime", v.CorrelationTime, timeValue)
 	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
@@ -155,6 +212,7 @@ func (v *DecisionInstanceFilter) Conditions() []Condition {
 	c = addEqual(c, "decisionEvaluationKey", v.DecisionEvaluationKey, numberValue[DecisionEvaluationKey])
 	c = addEqual(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	c = addEqual(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
 	c = addFilter(c, "decisionDefinitionKey", v.DecisionDefinitionKey, numberValue[DecisionDefinitionKey])
 	c = addFilter(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
 	c = addFilter(c, "rootDecisionDefinitionKey", v.RootDecisionDefinitionKey, numberValue[DecisionDefinitionKey])
@@ -180,8 +238,8 @@ func (v *ElementInstanceFilter) Conditions() []Condition {
 	c = addEqual(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
 	c = addFilter(c, "state", v.State, stringValue[ElementInstanceState])
 	c = addEqual(c, "type", v.Type, stringValue[ElementInstanceType])
-	c = addEqual(c, "elementId", v.ElementID, stringValue[string])
-	c = addEqual(c, "elementName", v.ElementName, stringValue[string])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addFilter(c, "elementName", v.ElementName, stringValue[string])
 	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
 	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
 	c = addEqual(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
@@ -191,6 +249,45 @@ func (v *ElementInstanceFilter) Conditions() []Condition {
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
 	c = addEqual(c, "elementInstanceScopeKey", v.ElementInstanceScopeKey, numberValue[ScopeKey])
+	if len(v.Or) > 0 {
+		or := Condition{Field: "$or", Op: OpOr}
+		for i := range v.Or {
+			or.Any = append(or.Any, v.Or[i].Conditions())
+		}
+		c = append(c, or)
+	}
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *ElementInstanceFilterFields) Conditions() []Condition {
+	var c []Condition
+	c = addEqual(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "state", v.State, stringValue[ElementInstanceState])
+	c = addEqual(c, "type", v.Type, stringValue[ElementInstanceType])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addFilter(c, "elementName", v.ElementName, stringValue[string])
+	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
+	c = addEqual(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
+	c = addEqual(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
+	c = addEqual(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
+	c = addEqual(c, "incidentKey", v.IncidentKey, numberValue[IncidentKey])
+	c = addFilter(c, "startDate", v.StartDate, timeValue)
+	c = addFilter(c, "endDate", v.EndDate, timeValue)
+	c = addEqual(c, "elementInstanceScopeKey", v.ElementInstanceScopeKey, numberValue[ScopeKey])
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *ElementInstanceWaitStateFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
+	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
+	c = addFilter(c, "rootProcessInstanceKey", v.RootProcessInstanceKey, numberValue[ProcessInstanceKey])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addFilter(c, "elementType", v.ElementType, stringValue[WaitStateElementType])
+	c = addFilter(c, "waitStateType", v.WaitStateType, stringValue[WaitStateType])
 	return c
 }
 
@@ -213,7 +310,22 @@ func (v *GlobalTaskListenerSearchQueryFilterRequest) Conditions() []Condition {
 func (v *GroupFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "groupId", v.GroupID, stringValue[string])
-	c = addEqual(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	if len(v.Or) > 0 {
+		or := Condition{Field: "$or", Op: OpOr}
+		for i := range v.Or {
+			or.Any = append(or.Any, v.Or[i].Conditions())
+		}
+		c = append(c, or)
+	}
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *GroupFilterFields) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "groupId", v.GroupID, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
 	return c
 }
 
@@ -268,6 +380,7 @@ func (v *JobFilter) Conditions() []Condition {
 	c = addFilter(c, "jobKey", v.JobKey, numberValue[JobKey])
 	c = addFilter(c, "kind", v.Kind, stringValue[JobKind])
 	c = addFilter(c, "listenerEventType", v.ListenerEventType, stringValue[JobListenerEventType])
+	c = addFilter(c, "priority", v.Priority, numberValue[int32])
 	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
 	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
@@ -314,8 +427,25 @@ func (v *MappingRuleFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "claimName", v.ClaimName, stringValue[string])
 	c = addEqual(c, "claimValue", v.ClaimValue, stringValue[string])
-	c = addEqual(c, "name", v.Name, stringValue[string])
-	c = addEqual(c, "mappingRuleId", v.MappingRuleID, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "mappingRuleId", v.MappingRuleID, stringValue[string])
+	if len(v.Or) > 0 {
+		or := Condition{Field: "$or", Op: OpOr}
+		for i := range v.Or {
+			or.Any = append(or.Any, v.Or[i].Conditions())
+		}
+		c = append(c, or)
+	}
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *MappingRuleFilterFields) Conditions() []Condition {
+	var c []Condition
+	c = addEqual(c, "claimName", v.ClaimName, stringValue[string])
+	c = addEqual(c, "claimValue", v.ClaimValue, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "mappingRuleId", v.MappingRuleID, stringValue[string])
 	return c
 }
 
@@ -333,6 +463,12 @@ func (v *MessageSubscriptionFilter) Conditions() []Condition {
 	c = addFilter(c, "messageName", v.MessageName, stringValue[string])
 	c = addFilter(c, "correlationKey", v.CorrelationKey, stringValue[string])
 	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
+	c = addFilter(c, "messageSubscriptionType", v.MessageSubscriptionType, stringValue[MessageSubscriptionType])
+	c = addFilter(c, "processDefinitionName", v.ProcessDefinitionName, stringValue[string])
+	c = addFilter(c, "processDefinitionVersion", v.ProcessDefinitionVersion, numberValue[int32])
+	c = addFilter(c, "toolName", v.ToolName, stringValue[string])
+	c = addFilter(c, "inboundConnectorType", v.InboundConnectorType, stringValue[string])
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
 	return c
 }
 
@@ -367,6 +503,7 @@ func (v *ProcessDefinitionStatisticsFilter) Conditions() []Condition {
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
 	c = addFilter(c, "state", v.State, stringValue[ProcessInstanceState])
 	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addFilter(c, "suspendedDate", v.SuspendedDate, timeValue)
 	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addVariables(c, "variables", v.Variables)
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
@@ -393,12 +530,20 @@ func (v *ProcessDefinitionStatisticsFilter) Conditions() []Condition {
 }
 
 // Conditions returns the filter's conditions, all of which must match.
+func (v *ProcessDefinitionVariableNameFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
 func (v *ProcessInstanceFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
 	c = addFilter(c, "state", v.State, stringValue[ProcessInstanceState])
 	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addFilter(c, "suspendedDate", v.SuspendedDate, timeValue)
 	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addVariables(c, "variables", v.Variables)
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
@@ -436,6 +581,7 @@ func (v *ProcessInstanceFilterFields) Conditions() []Condition {
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
 	c = addFilter(c, "state", v.State, stringValue[ProcessInstanceState])
 	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addFilter(c, "suspendedDate", v.SuspendedDate, timeValue)
 	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addVariables(c, "variables", v.Variables)
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
@@ -460,10 +606,38 @@ func (v *ProcessInstanceFilterFields) Conditions() []Condition {
 }
 
 // Conditions returns the filter's conditions, all of which must match.
+func (v *ResourceFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "resourceKey", v.ResourceKey, numberValue[ResourceKey])
+	c = addFilter(c, "resourceName", v.ResourceName, stringValue[string])
+	c = addFilter(c, "resourceId", v.ResourceID, stringValue[string])
+	c = addFilter(c, "version", v.Version, numberValue[int32])
+	c = addFilter(c, "versionTag", v.VersionTag, stringValue[string])
+	c = addFilter(c, "deploymentKey", v.DeploymentKey, numberValue[DeploymentKey])
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
 func (v *RoleFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "roleId", v.RoleID, stringValue[string])
-	c = addEqual(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "roleId", v.RoleID, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	if len(v.Or) > 0 {
+		or := Condition{Field: "$or", Op: OpOr}
+		for i := range v.Or {
+			or.Any = append(or.Any, v.Or[i].Conditions())
+		}
+		c = append(c, or)
+	}
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *RoleFilterFields) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "roleId", v.RoleID, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
 	return c
 }
 
@@ -477,6 +651,22 @@ func (v *TenantFilter) Conditions() []Condition {
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *UserFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "username", v.Username, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "email", v.Email, stringValue[string])
+	if len(v.Or) > 0 {
+		or := Condition{Field: "$or", Op: OpOr}
+		for i := range v.Or {
+			or.Any = append(or.Any, v.Or[i].Conditions())
+		}
+		c = append(c, or)
+	}
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *UserFilterFields) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "username", v.Username, stringValue[string])
 	c = addFilter(c, "name", v.Name, stringValue[string])
@@ -500,13 +690,14 @@ func (v *UserTaskFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "state", v.State, stringValue[UserTaskState])
 	c = addFilter(c, "assignee", v.Assignee, stringValue[string])
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
 	c = addFilter(c, "priority", v.Priority, numberValue[int32])
 	c = addEqual(c, "elementId", v.ElementID, stringValue[string])
 	c = addFilter(c, "name", v.Name, stringValue[string])
 	c = addFilter(c, "candidateGroup", v.CandidateGroup, stringValue[string])
 	c = addFilter(c, "candidateUser", v.CandidateUser, stringValue[string])
 	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
-	c = addEqual(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
 	c = addFilter(c, "creationDate", v.CreationDate, timeValue)
 	c = addFilter(c, "completionDate", v.CompletionDate, timeValue)
 	c = addFilter(c, "followUpDate", v.FollowUpDate, timeValue)
@@ -514,8 +705,42 @@ func (v *UserTaskFilter) Conditions() []Condition {
 	c = addVariables(c, "processInstanceVariables", v.ProcessInstanceVariables)
 	c = addVariables(c, "localVariables", v.LocalVariables)
 	c = addEqual(c, "userTaskKey", v.UserTaskKey, numberValue[UserTaskKey])
-	c = addEqual(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
-	c = addEqual(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
+	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
+	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
+	c = addEqual(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
+	c = addList(c, "tags", OpHasAll, v.Tags, stringValue[string])
+	if len(v.Or) > 0 {
+		or := Condition{Field: "$or", Op: OpOr}
+		for i := range v.Or {
+			or.Any = append(or.Any, v.Or[i].Conditions())
+		}
+		c = append(c, or)
+	}
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *UserTaskFilterFields) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "state", v.State, stringValue[UserTaskState])
+	c = addFilter(c, "assignee", v.Assignee, stringValue[string])
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
+	c = addFilter(c, "priority", v.Priority, numberValue[int32])
+	c = addEqual(c, "elementId", v.ElementID, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "candidateGroup", v.CandidateGroup, stringValue[string])
+	c = addFilter(c, "candidateUser", v.CandidateUser, stringValue[string])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "creationDate", v.CreationDate, timeValue)
+	c = addFilter(c, "completionDate", v.CompletionDate, timeValue)
+	c = addFilter(c, "followUpDate", v.FollowUpDate, timeValue)
+	c = addFilter(c, "dueDate", v.DueDate, timeValue)
+	c = addVariables(c, "processInstanceVariables", v.ProcessInstanceVariables)
+	c = addVariables(c, "localVariables", v.LocalVariables)
+	c = addEqual(c, "userTaskKey", v.UserTaskKey, numberValue[UserTaskKey])
+	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
+	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addEqual(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
 	c = addList(c, "tags", OpHasAll, v.Tags, stringValue[string])
 	return c
@@ -539,6 +764,48 @@ func (v *VariableFilter) Conditions() []Condition {
 	c = addFilter(c, "scopeKey", v.ScopeKey, numberValue[ScopeKey])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	return c
+}
+
+// Paging returns the requested page.
+func (v *AgentDefinitionSearchQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *AgentDefinitionSearchQuery) Sorting() []SortField { return v.Sort }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *AgentDefinitionSearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
+}
+
+// Paging returns the requested page.
+func (v *AgentInstanceHistorySearchQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *AgentInstanceHistorySearchQuery) Sorting() []SortField { return v.Sort }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *AgentInstanceHistorySearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
+}
+
+// Paging returns the requested page.
+func (v *AgentInstanceSearchQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *AgentInstanceSearchQuery) Sorting() []SortField { return v.Sort }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *AgentInstanceSearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
 }
 
 // Paging returns the requested page.
@@ -675,6 +942,20 @@ func (v *ElementInstanceSearchQuery) Sorting() []SortField { return v.Sort }
 
 // Conditions returns the search's conditions, all of which must match.
 func (v *ElementInstanceSearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
+}
+
+// Paging returns the requested page.
+func (v *ElementInstanceWaitStateQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *ElementInstanceWaitStateQuery) Sorting() []SortField { return v.Sort }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *ElementInstanceWaitStateQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
 	}
@@ -885,6 +1166,20 @@ func (v *ProcessDefinitionSearchQuery) Conditions() []Condition {
 }
 
 // Paging returns the requested page.
+func (v *ProcessDefinitionVariableNameSearchQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *ProcessDefinitionVariableNameSearchQuery) Sorting() []SortField { return nil }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *ProcessDefinitionVariableNameSearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
+}
+
+// Paging returns the requested page.
 func (v *ProcessInstanceSearchQuery) Paging() Page { return v.Page.paging() }
 
 // Sorting returns the requested order; empty means any stable order.
@@ -892,6 +1187,20 @@ func (v *ProcessInstanceSearchQuery) Sorting() []SortField { return v.Sort }
 
 // Conditions returns the search's conditions, all of which must match.
 func (v *ProcessInstanceSearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
+}
+
+// Paging returns the requested page.
+func (v *ResourceSearchQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *ResourceSearchQuery) Sorting() []SortField { return v.Sort }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *ResourceSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
 	}

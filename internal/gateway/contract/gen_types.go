@@ -16,9 +16,11 @@ type ActivatedJobResult struct {
 	Worker        string
 	Retries       int32
 	// When the worker's lock on the job expires, in Unix milliseconds.
-	Deadline             int64
-	Variables            JSON
-	TenantID             string
+	Deadline  int64
+	Variables JSON
+	TenantID  string
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID     string
 	JobKey               JobKey
 	ProcessInstanceKey   ProcessInstanceKey
 	ProcessDefinitionKey ProcessDefinitionKey
@@ -29,14 +31,11 @@ type ActivatedJobResult struct {
 	Tags                 []string
 	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	JobLeaseToken Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always "default".
-	PhysicalTenantID string
-	// Added in API 8.10. Tutti does not support this yet; the value is always 0.
+	BusinessID             Opt[string]
+	// Jobs with a higher priority are activated first within a partition.
 	Priority int32
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken Opt[string]
 }
 
 type AdHocSubProcessActivateActivitiesInstruction struct {
@@ -48,6 +47,263 @@ type AdHocSubProcessActivateActivitiesInstruction struct {
 type AdHocSubProcessActivateActivityReference struct {
 	ElementID string
 	Variables JSON
+}
+
+type AgentDefinitionFilter struct {
+	AgentDefinitionKey          Filter[AgentDefinitionKey]
+	AgentType                   Filter[AgentDefinitionType]
+	Name                        Filter[string]
+	ElementID                   Filter[string]
+	ProcessDefinitionID         Filter[string]
+	ProcessDefinitionKey        Filter[ProcessDefinitionKey]
+	ProcessDefinitionVersion    Filter[int32]
+	ProcessDefinitionVersionTag Filter[string]
+	TenantID                    Filter[string]
+}
+
+type AgentDefinitionResult struct {
+	AgentDefinitionKey          AgentDefinitionKey
+	AgentType                   AgentDefinitionType
+	Name                        string
+	ElementID                   string
+	ProcessDefinitionID         string
+	ProcessDefinitionKey        ProcessDefinitionKey
+	ProcessDefinitionVersion    int32
+	ProcessDefinitionVersionTag Opt[string]
+	TenantID                    string
+}
+
+type AgentDefinitionSearchQuery struct {
+	Page Page
+	// The sort criteria, in order of precedence.
+	Sort []SortField
+	// The search conditions, all of which must match.
+	Filter *AgentDefinitionFilter
+}
+
+type AgentDefinitionSearchQueryResult struct {
+	Page  SearchQueryPageResponse
+	Items []AgentDefinitionResult
+}
+
+type AgentInstanceCreatedHistoryItem struct {
+	// An id chosen by the worker, unique within the agent instance, so that reports can be retried.
+	HistoryItemID  string
+	HistoryItemKey AgentHistoryItemKey
+	// Whether the item had been reported before; historyItemKey is then the earlier key.
+	IsDuplicate bool
+}
+
+type AgentInstanceCreationRequest struct {
+	ElementInstanceKey ElementInstanceKey
+	JobKey             JobKey
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string
+	History       []AgentInstanceHistoryItem
+}
+
+type AgentInstanceCreationResult struct {
+	AgentInstanceKey AgentInstanceKey
+	CreatedHistory   []AgentInstanceCreatedHistoryItem
+}
+
+type AgentInstanceDefinitionResult struct {
+	Model        string
+	Provider     string
+	SystemPrompt []AgentInstanceMessageContent
+}
+
+type AgentInstanceFilter struct {
+	AgentInstanceKey   Filter[AgentInstanceKey]
+	AgentDefinitionKey Filter[AgentDefinitionKey]
+	Status             Filter[AgentInstanceStatus]
+	ElementID          Filter[string]
+	ProcessInstanceKey Filter[ProcessInstanceKey]
+	// The root instance of the call hierarchy; null if unknown.
+	RootProcessInstanceKey      Filter[ProcessInstanceKey]
+	ProcessDefinitionKey        Filter[ProcessDefinitionKey]
+	TenantID                    Filter[string]
+	CreationDate                Filter[time.Time]
+	LastUpdatedDate             Filter[time.Time]
+	CompletionDate              Filter[time.Time]
+	ElementInstanceKeys         []Filter[ElementInstanceKey]
+	ProcessDefinitionID         Filter[string]
+	ProcessDefinitionVersion    Filter[int32]
+	ProcessDefinitionVersionTag Filter[string]
+}
+
+type AgentInstanceHistoryFilter struct {
+	HistoryItemKey     Filter[AgentHistoryItemKey]
+	Role               Filter[AgentInstanceHistoryRole]
+	ElementInstanceKey Filter[ElementInstanceKey]
+	JobKey             Filter[JobKey]
+	// The number of the agent's loop iteration.
+	LoopIteration Filter[int32]
+	// PENDING until the job ends; then COMMITTED if the job completed under the item's lease, otherwise DISCARDED.
+	CommitStatus Filter[AgentInstanceHistoryCommitStatus]
+	ProducedAt   Filter[time.Time]
+}
+
+type AgentInstanceHistoryItem struct {
+	// An id chosen by the worker, unique within the agent instance, so that reports can be retried.
+	HistoryItemID string
+	// The number of the agent's loop iteration.
+	LoopIteration int32
+	Role          AgentInstanceHistoryRole
+	Content       []AgentInstanceMessageContent
+	ToolCalls     []AgentInstanceToolCall
+	Metrics       *AgentInstanceHistoryItemMetricsRequest
+	ProducedAt    time.Time
+	Tools         []AgentTool
+	Model         Opt[string]
+	Provider      Opt[string]
+	// The limits that the worker applies; -1 means none. The engine does not enforce them.
+	Limits       *AgentInstanceLimits
+	SystemPrompt []AgentInstanceMessageContent
+}
+
+type AgentInstanceHistoryItemMetrics struct {
+	InputTokens             Opt[int64]
+	OutputTokens            Opt[int64]
+	DurationMs              Opt[int64]
+	ReasoningTokenCount     Opt[int64]
+	CacheCreationTokenCount Opt[int64]
+	CacheReadTokenCount     Opt[int64]
+}
+
+type AgentInstanceHistoryItemMetricsRequest struct {
+	InputTokens             Opt[int64]
+	OutputTokens            Opt[int64]
+	DurationMs              Opt[int64]
+	ReasoningTokenCount     Opt[int64]
+	CacheCreationTokenCount Opt[int64]
+	CacheReadTokenCount     Opt[int64]
+}
+
+type AgentInstanceHistoryItemResult struct {
+	HistoryItemKey AgentHistoryItemKey
+	// An id chosen by the worker, unique within the agent instance, so that reports can be retried.
+	HistoryItemID      string
+	AgentInstanceKey   AgentInstanceKey
+	ElementInstanceKey ElementInstanceKey
+	JobKey             JobKey
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string
+	// The number of the agent's loop iteration.
+	LoopIteration int32
+	Role          AgentInstanceHistoryRole
+	Content       []AgentInstanceMessageContent
+	ToolCalls     []AgentInstanceToolCall
+	Metrics       *AgentInstanceHistoryItemMetrics
+	// PENDING until the job ends; then COMMITTED if the job completed under the item's lease, otherwise DISCARDED.
+	CommitStatus AgentInstanceHistoryCommitStatus
+	ProducedAt   time.Time
+	Tools        []AgentTool
+	Model        Opt[string]
+	Provider     Opt[string]
+	// The limits that the worker applies; -1 means none. The engine does not enforce them.
+	Limits       AgentInstanceLimits
+	SystemPrompt []AgentInstanceMessageContent
+}
+
+type AgentInstanceHistorySearchQuery struct {
+	Page Page
+	// The sort criteria, in order of precedence.
+	Sort []SortField
+	// The search conditions, all of which must match.
+	Filter *AgentInstanceHistoryFilter
+}
+
+type AgentInstanceHistorySearchQueryResult struct {
+	Page  SearchQueryPageResponse
+	Items []AgentInstanceHistoryItemResult
+}
+
+type AgentInstanceLimits struct {
+	MaxModelCalls int32
+	MaxToolCalls  int32
+	MaxTokens     int64
+}
+
+// AgentInstanceMessageContent is a union. ContentType selects the variant: "TEXT", "DOCUMENT", "OBJECT".
+type AgentInstanceMessageContent struct {
+	ContentType       Opt[string]
+	Text              Opt[string]
+	DocumentReference *DocumentReference
+	Object            JSON
+}
+
+type AgentInstanceMetrics struct {
+	InputTokens             int64
+	OutputTokens            int64
+	ModelCalls              int32
+	ToolCalls               int32
+	ReasoningTokenCount     int64
+	CacheCreationTokenCount int64
+	CacheReadTokenCount     int64
+}
+
+type AgentInstanceResult struct {
+	AgentInstanceKey   AgentInstanceKey
+	AgentDefinitionKey AgentDefinitionKey
+	Status             AgentInstanceStatus
+	Definition         AgentInstanceDefinitionResult
+	Metrics            AgentInstanceMetrics
+	// The limits that the worker applies; -1 means none. The engine does not enforce them.
+	Limits             AgentInstanceLimits
+	Tools              []AgentTool
+	ElementID          string
+	ProcessInstanceKey ProcessInstanceKey
+	// The root instance of the call hierarchy; null if unknown.
+	RootProcessInstanceKey      ProcessInstanceKey
+	ProcessDefinitionKey        ProcessDefinitionKey
+	ProcessDefinitionID         string
+	ProcessDefinitionVersion    int32
+	ProcessDefinitionVersionTag Opt[string]
+	TenantID                    string
+	CreationDate                time.Time
+	LastUpdatedDate             time.Time
+	CompletionDate              Opt[time.Time]
+	ElementInstanceKeys         []ElementInstanceKey
+}
+
+type AgentInstanceSearchQuery struct {
+	Page Page
+	// The sort criteria, in order of precedence.
+	Sort []SortField
+	// The search conditions, all of which must match.
+	Filter *AgentInstanceFilter
+}
+
+type AgentInstanceSearchQueryResult struct {
+	Page  SearchQueryPageResponse
+	Items []AgentInstanceResult
+}
+
+type AgentInstanceToolCall struct {
+	ToolCallID string
+	ToolName   string
+	ElementID  Opt[string]
+	Arguments  JSON
+}
+
+type AgentInstanceUpdateRequest struct {
+	ElementInstanceKey ElementInstanceKey
+	Status             Opt[AgentInstanceUpdateStatus]
+	JobKey             JobKey
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken string
+	History       []AgentInstanceHistoryItem
+}
+
+type AgentInstanceUpdateResult struct {
+	CreatedHistory []AgentInstanceCreatedHistoryItem
+}
+
+type AgentTool struct {
+	Name        string
+	Description Opt[string]
+	ElementID   Opt[string]
 }
 
 // AncestorScopeInstruction is the scope in which to activate, when there may be several: a given one, the source's
@@ -93,6 +349,10 @@ type AuditLogFilter struct {
 	RelatedEntityKey  Filter[string]
 	RelatedEntityType Filter[AuditLogEntityType]
 	EntityDescription Filter[string]
+	// MCP if an MCP tool issued the command.
+	InboundChannelType Filter[string]
+	// The name of the MCP tool that issued the command.
+	InboundChannelToolName Filter[string]
 }
 
 type AuditLogResult struct {
@@ -132,10 +392,10 @@ type AuditLogResult struct {
 	RelatedEntityKey  Opt[string]
 	RelatedEntityType Opt[AuditLogEntityType]
 	EntityDescription Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	InboundChannelToolName Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	// MCP if an MCP tool issued the command.
 	InboundChannelType Opt[string]
+	// The name of the MCP tool that issued the command.
+	InboundChannelToolName Opt[string]
 }
 
 type AuditLogSearchQueryRequest struct {
@@ -210,12 +470,21 @@ type AuthorizationSearchResult struct {
 	Items []AuthorizationResult
 }
 
+type BackupInfo struct {
+	BackupID      int64
+	State         StateCode
+	FailureReason Opt[string]
+	Details       []PartitionBackupInfo
+}
+
 type BaseProcessInstanceFilterFields struct {
 	StartDate Filter[time.Time]
 	EndDate   Filter[time.Time]
 	State     Filter[ProcessInstanceState]
 	// Whether it has an active incident.
-	HasIncident        Opt[bool]
+	HasIncident Opt[bool]
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate      Filter[time.Time]
 	TenantID           Filter[string]
 	Variables          []VariableValueFilterProperty
 	ProcessInstanceKey Filter[ProcessInstanceKey]
@@ -325,13 +594,13 @@ type BatchOperationSearchQueryResult struct {
 }
 
 type BrokerInfo struct {
+	// Only for older clients.
 	NodeID     int32
+	BrokerID   string
 	Host       string
 	Port       int32
 	Partitions []Partition
 	Version    string
-	// Added in API 8.10.
-	BrokerID string
 }
 
 type CamundaUserResult struct {
@@ -379,14 +648,219 @@ type CloudConfigurationResponse struct {
 	Stage Opt[CloudStage]
 }
 
+type ClusterBalanceResponse struct {
+	State                  ClusterBalanceState
+	Partitions             []ClusterRebalancePartition
+	RunningRebalance       *ClusterRunningRebalance
+	LastCompletedRebalance *ClusterCompletedRebalance
+}
+
+type ClusterBrokerInfo struct {
+	BrokerID string
+	Host     string
+	Port     int32
+	Version  string
+}
+
+type ClusterCompletedRebalance struct {
+	RebalanceID int64
+	Partitions  []ClusterRebalanceOperationPartition
+	StartedAt   time.Time
+	FinishedAt  time.Time
+	Result      ClusterCompletedRebalanceResult
+}
+
+type ClusterHistoryBackupInfo struct {
+	BackupID        int64
+	PhysicalTenants []ClusterHistoryBackupTenantInfo
+}
+
+type ClusterHistoryBackupTakeResult struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID   string
+	ScheduledSnapshots []string
+}
+
+type ClusterHistoryBackupTenantInfo struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string
+	State            ClusterHistoryBackupTenantState
+	FailureReason    Opt[string]
+	Details          []HistoryBackupSnapshotInfo
+}
+
+type ClusterModeChangeOperation struct {
+	Operation string
+	Mode      Opt[string]
+}
+
+type ClusterModeChangePlannedChange struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID Opt[string]
+	Operations       []ClusterModeChangeOperation
+}
+
+type ClusterModeChangeResponse struct {
+	ChangeID       string
+	PlannedChanges []ClusterModeChangePlannedChange
+}
+
+type ClusterRebalanceOperationPartition struct {
+	// The number of the partition, from 1.
+	PartitionID int32
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string
+	CurrentLeader    Opt[string]
+	DesiredLeader    string
+	Progress         ClusterRebalanceOperationPartitionProgress
+	Result           Opt[ClusterRebalanceOperationPartitionResult]
+}
+
+type ClusterRebalancePartition struct {
+	// The number of the partition, from 1.
+	PartitionID int32
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string
+	CurrentLeader    Opt[string]
+	DesiredLeader    string
+	State            ClusterRebalancePartitionState
+}
+
+type ClusterRebalanceRequest struct {
+	ReplicationLagThreshold Opt[int64]
+	ReplicationTimeout      Opt[string]
+	MaxTransferAttempts     Opt[int32]
+	LeaderWaitTimeout       Opt[string]
+}
+
+type ClusterRestoreAwaitModeChangeOperation struct {
+	Operation string
+	BrokerID  string
+	Mode      string
+}
+
+type ClusterRestoreBrokerOperation struct {
+	Operation string
+	BrokerID  string
+}
+
+type ClusterRestoreModeChangeOperation struct {
+	Operation string
+	BrokerID  string
+	Mode      string
+}
+
+// ClusterRestoreOperation is a union. It is one of [ClusterRestoreBrokerOperation], [ClusterRestorePartitionOperation],
+// [ClusterRestorePartitionRestoreOperation], [ClusterRestoreModeChangeOperation] or
+// [ClusterRestoreAwaitModeChangeOperation].
+type ClusterRestoreOperation struct{ Variant }
+
+type ClusterRestorePartitionOperation struct {
+	Operation string
+	BrokerID  string
+	// The number of the partition, from 1.
+	PartitionID int32
+}
+
+type ClusterRestorePartitionRestoreOperation struct {
+	Operation string
+	BrokerID  string
+	// The number of the partition, from 1.
+	PartitionID int32
+	BackupIDs   []int64
+}
+
+type ClusterRestorePlannedChange struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID Opt[string]
+	Operations       []ClusterRestoreOperation
+}
+
+type ClusterRestoreRequest struct {
+	From      Opt[time.Time]
+	To        Opt[time.Time]
+	BackupIDs []int64
+	Overrides map[string]RestoreRequest
+}
+
+type ClusterRestoreResponse struct {
+	ChangeID       string
+	PlannedChanges []ClusterRestorePlannedChange
+}
+
+type ClusterRunningRebalance struct {
+	RebalanceID     int64
+	Partitions      []ClusterRebalanceOperationPartition
+	StartedAt       time.Time
+	DryRun          bool
+	CancelRequested bool
+}
+
+type ClusterRuntimeBackupInfo struct {
+	BackupID        int64
+	State           StateCode
+	FailureReason   Opt[string]
+	PhysicalTenants []ClusterRuntimeBackupTenantInfo
+}
+
+type ClusterRuntimeBackupState struct {
+	PhysicalTenants []ClusterRuntimeBackupTenantState
+}
+
+type ClusterRuntimeBackupTakeResult struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string
+	BackupID         Opt[int64]
+	Outcome          ClusterRuntimeBackupTakeOutcome
+	Reason           Opt[string]
+}
+
+type ClusterRuntimeBackupTenantInfo struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string
+	State            StateCode
+	FailureReason    Opt[string]
+	Details          []PartitionBackupInfo
+}
+
+type ClusterRuntimeBackupTenantState struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string
+	State            RuntimeBackupState
+}
+
+type ClusterStatusResponse struct {
+	Status ClusterStatusStatus
+}
+
+type ClusterTakeHistoryBackupResponse struct {
+	BackupID        int64
+	PhysicalTenants []ClusterHistoryBackupTakeResult
+}
+
+type ClusterTakeRuntimeBackupResponse struct {
+	PhysicalTenants []ClusterRuntimeBackupTakeResult
+}
+
+type ClusterTopologyResponse struct {
+	Brokers     []ClusterBrokerInfo
+	ClusterID   Opt[string]
+	ClusterSize int32
+	// The version of the server.
+	GatewayVersion  Opt[string]
+	PhysicalTenants []PhysicalTenantTopology
+}
+
+type ClusterUpgradeStatusResponse struct {
+	Status ClusterUpgradeStatusStatus
+}
+
 type ClusterVariableResult struct {
 	Name     string
 	Scope    ClusterVariableScope
 	TenantID Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always JSON.
-	Kind ClusterVariableKind
-	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
-	Metadata JSON
+	Metadata map[string]JSON
+	Kind     ClusterVariableKind
 	// The value as JSON text.
 	Value string
 }
@@ -398,6 +872,8 @@ type ClusterVariableSearchQueryFilterRequest struct {
 	TenantID Filter[string]
 	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated Opt[bool]
+	Metadata    map[string]Filter[JSON]
+	Kind        Filter[ClusterVariableKind]
 }
 
 type ClusterVariableSearchQueryRequest struct {
@@ -417,10 +893,8 @@ type ClusterVariableSearchResult struct {
 	Name     string
 	Scope    ClusterVariableScope
 	TenantID Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always JSON.
-	Kind ClusterVariableKind
-	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
-	Metadata JSON
+	Metadata map[string]JSON
+	Kind     ClusterVariableKind
 	// The value as JSON text, possibly truncated.
 	Value string
 	// Whether the value was truncated. Get the variable to read the full value.
@@ -431,6 +905,13 @@ type ComponentsConfigurationResponse struct {
 	Active []WebappComponent
 }
 
+type ConditionWaitStateDetails struct {
+	WaitStateType string
+	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
+	Expression string
+	Events     []ConditionWaitStateDetailsEvents
+}
+
 type ConditionalEvaluationInstruction struct {
 	TenantID             Opt[string]
 	ProcessDefinitionKey Opt[ProcessDefinitionKey]
@@ -438,6 +919,7 @@ type ConditionalEvaluationInstruction struct {
 }
 
 type CorrelatedMessageSubscriptionFilter struct {
+	BusinessID Filter[string]
 	// The value that matches a message to a subscription.
 	CorrelationKey     Filter[string]
 	CorrelationTime    Filter[time.Time]
@@ -455,6 +937,7 @@ type CorrelatedMessageSubscriptionFilter struct {
 }
 
 type CorrelatedMessageSubscriptionResult struct {
+	BusinessID Opt[string]
 	// The value that matches a message to a subscription.
 	CorrelationKey     Opt[string]
 	CorrelationTime    time.Time
@@ -471,8 +954,6 @@ type CorrelatedMessageSubscriptionResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	SubscriptionKey        MessageSubscriptionKey
 	TenantID               string
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Opt[string]
 }
 
 type CorrelatedMessageSubscriptionSearchQuery struct {
@@ -492,6 +973,10 @@ type CreateClusterVariableRequest struct {
 	Name string
 	// Any JSON value.
 	Value JSON
+	// Up to 100 strings or numbers to search by. Expressions cannot read them.
+	Metadata map[string]JSON
+	// SECRET_REFERENCE if the value may contain secret references. The default is JSON.
+	Kind Opt[ClusterVariableKind]
 }
 
 type CreateDeploymentRequest struct {
@@ -608,6 +1093,7 @@ type DecisionInstanceFilter struct {
 	DecisionEvaluationKey         Opt[DecisionEvaluationKey]
 	ProcessDefinitionKey          Opt[ProcessDefinitionKey]
 	ProcessInstanceKey            Opt[ProcessInstanceKey]
+	BusinessID                    Filter[string]
 	DecisionDefinitionKey         Filter[DecisionDefinitionKey]
 	ElementInstanceKey            Filter[ElementInstanceKey]
 	RootDecisionDefinitionKey     Filter[DecisionDefinitionKey]
@@ -615,6 +1101,7 @@ type DecisionInstanceFilter struct {
 }
 
 type DecisionInstanceGetQueryResult struct {
+	BusinessID                    Opt[string]
 	DecisionDefinitionID          string
 	DecisionDefinitionKey         DecisionDefinitionKey
 	DecisionDefinitionName        string
@@ -633,13 +1120,12 @@ type DecisionInstanceGetQueryResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	State                  DecisionInstanceState
 	TenantID               string
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID      Opt[string]
-	EvaluatedInputs []EvaluatedDecisionInputItem
-	MatchedRules    []MatchedDecisionRuleItem
+	EvaluatedInputs        []EvaluatedDecisionInputItem
+	MatchedRules           []MatchedDecisionRuleItem
 }
 
 type DecisionInstanceResult struct {
+	BusinessID                    Opt[string]
 	DecisionDefinitionID          string
 	DecisionDefinitionKey         DecisionDefinitionKey
 	DecisionDefinitionName        string
@@ -658,8 +1144,6 @@ type DecisionInstanceResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	State                  DecisionInstanceState
 	TenantID               string
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Opt[string]
 }
 
 type DecisionInstanceSearchQuery struct {
@@ -848,8 +1332,29 @@ type ElementInstanceFilter struct {
 	ProcessDefinitionID Opt[string]
 	State               Filter[ElementInstanceState]
 	Type                Opt[ElementInstanceType]
-	ElementID           Opt[string]
-	ElementName         Opt[string]
+	ElementID           Filter[string]
+	ElementName         Filter[string]
+	// Whether it has an active incident.
+	HasIncident          Opt[bool]
+	TenantID             Opt[string]
+	ElementInstanceKey   Opt[ElementInstanceKey]
+	ProcessInstanceKey   Opt[ProcessInstanceKey]
+	ProcessDefinitionKey Opt[ProcessDefinitionKey]
+	IncidentKey          Opt[IncidentKey]
+	StartDate            Filter[time.Time]
+	EndDate              Filter[time.Time]
+	// The scope an element instance runs in.
+	ElementInstanceScopeKey Opt[ScopeKey]
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []ElementInstanceFilterFields
+}
+
+type ElementInstanceFilterFields struct {
+	ProcessDefinitionID Opt[string]
+	State               Filter[ElementInstanceState]
+	Type                Opt[ElementInstanceType]
+	ElementID           Filter[string]
+	ElementName         Filter[string]
 	// Whether it has an active incident.
 	HasIncident          Opt[bool]
 	TenantID             Opt[string]
@@ -893,6 +1398,41 @@ type ElementInstanceSearchQuery struct {
 type ElementInstanceSearchQueryResult struct {
 	Page  SearchQueryPageResponse
 	Items []ElementInstanceResult
+}
+
+type ElementInstanceWaitStateFilter struct {
+	ElementInstanceKey Filter[ElementInstanceKey]
+	ProcessInstanceKey Filter[ProcessInstanceKey]
+	// The root instance of the call hierarchy; null if unknown.
+	RootProcessInstanceKey Filter[ProcessInstanceKey]
+	ElementID              Filter[string]
+	ElementType            Filter[WaitStateElementType]
+	WaitStateType          Filter[WaitStateType]
+}
+
+type ElementInstanceWaitStateQuery struct {
+	Page Page
+	// The sort criteria, in order of precedence.
+	Sort []SortField
+	// The search conditions, all of which must match.
+	Filter *ElementInstanceWaitStateFilter
+}
+
+type ElementInstanceWaitStateQueryResult struct {
+	Page  SearchQueryPageResponse
+	Items []ElementInstanceWaitStateResult
+}
+
+type ElementInstanceWaitStateResult struct {
+	// The root instance of the call hierarchy; null if unknown.
+	RootProcessInstanceKey Opt[ProcessInstanceKey]
+	ProcessInstanceKey     ProcessInstanceKey
+	ElementInstanceKey     ElementInstanceKey
+	ElementID              string
+	ElementType            WaitStateElementType
+	TenantID               string
+	BPMNProcessID          string
+	Details                WaitStateDetails
 }
 
 type EvaluateConditionalResult struct {
@@ -950,11 +1490,18 @@ type EvaluatedDecisionResult struct {
 	DecisionEvaluationInstanceKey string
 }
 
+type ExportingStatusResponse struct {
+	Status ExportingStatusCode
+}
+
 type ExpressionEvaluationRequest struct {
 	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string
 	TenantID   Opt[string]
-	Variables  JSON
+	// An active process or element instance whose variables the expression can read. The request's variables take
+	// precedence.
+	ScopeKey  Opt[ScopeKey]
+	Variables JSON
 }
 
 type ExpressionEvaluationResult struct {
@@ -963,7 +1510,7 @@ type ExpressionEvaluationResult struct {
 	Result     JSON
 	// The warnings of the evaluation.
 	Warnings []ExpressionEvaluationWarningItem
-	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
+	// The secrets that the expression refers to. The result contains their placeholders, never their values.
 	ReferencedSecrets []ExpressionSecretReferenceItem
 }
 
@@ -1048,7 +1595,14 @@ type GroupCreateResult struct {
 
 type GroupFilter struct {
 	GroupID Filter[string]
-	Name    Opt[string]
+	Name    Filter[string]
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []GroupFilterFields
+}
+
+type GroupFilterFields struct {
+	GroupID Filter[string]
+	Name    Filter[string]
 }
 
 type GroupResult struct {
@@ -1084,6 +1638,20 @@ type GroupUpdateResult struct {
 	GroupID     string
 	Name        string
 	Description Opt[string]
+}
+
+type HistoryBackupInfo struct {
+	BackupID      int64
+	State         HistoryBackupStateCode
+	FailureReason Opt[string]
+	Details       []HistoryBackupSnapshotInfo
+}
+
+type HistoryBackupSnapshotInfo struct {
+	SnapshotName string
+	State        Opt[string]
+	StartTime    Opt[time.Time]
+	Failures     []string
 }
 
 type IncidentFilter struct {
@@ -1196,10 +1764,20 @@ type JobActivationRequest struct {
 	// The tenants whose jobs to activate.
 	TenantIDs    []string
 	TenantFilter TenantFilterEnum
+	// Whether each activated job gets a lease token. A job that was leased once is only activated with a lease again.
+	WithLease Opt[bool]
 }
 
 type JobActivationResult struct {
 	Jobs []ActivatedJobResult
+}
+
+type JobBatchUpdateRequest struct {
+	// The search conditions, all of which must match.
+	Filter    JobFilter
+	Changeset JobChangeset
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference Opt[int64]
 }
 
 // JobChangeset: Changes to a job; at least one is needed.
@@ -1207,12 +1785,18 @@ type JobChangeset struct {
 	Retries Opt[int32]
 	// The new lock duration from now, in milliseconds.
 	Timeout Opt[int64]
+	// The new priority: any 32-bit integer, higher first.
+	Priority Opt[int32]
 }
 
 type JobCompletionRequest struct {
 	// The result variables of the job.
 	Variables JSON
 	Result    *JobResult
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken Opt[string]
+	// Assigned to the process instance together with the completion. If the assignment is rejected, the job stays open.
+	BusinessID Opt[string]
 }
 
 type JobErrorRequest struct {
@@ -1221,6 +1805,8 @@ type JobErrorRequest struct {
 	ErrorMessage Opt[string]
 	// Variables to set where the error is caught.
 	Variables JSON
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken Opt[string]
 }
 
 type JobErrorStatisticsFilter struct {
@@ -1257,6 +1843,8 @@ type JobFailRequest struct {
 	RetryBackOff int64
 	// Variables to set at the job's element.
 	Variables JSON
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken Opt[string]
 }
 
 type JobFilter struct {
@@ -1272,10 +1860,12 @@ type JobFilter struct {
 	// Whether the job failed before and may be tried again.
 	HasFailedWithRetriesLeft Opt[bool]
 	// Whether a task listener denied the transition.
-	IsDenied             Opt[bool]
-	JobKey               Filter[JobKey]
-	Kind                 Filter[JobKind]
-	ListenerEventType    Filter[JobListenerEventType]
+	IsDenied          Opt[bool]
+	JobKey            Filter[JobKey]
+	Kind              Filter[JobKind]
+	ListenerEventType Filter[JobListenerEventType]
+	// The job's priority.
+	Priority             Filter[int32]
 	ProcessDefinitionID  Filter[string]
 	ProcessDefinitionKey Filter[ProcessDefinitionKey]
 	ProcessInstanceKey   Filter[ProcessInstanceKey]
@@ -1372,6 +1962,7 @@ type JobSearchResult struct {
 	ProcessInstanceKey   ProcessInstanceKey
 	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
+	BusinessID             Opt[string]
 	Retries                int32
 	State                  JobState
 	TenantID               string
@@ -1379,9 +1970,7 @@ type JobSearchResult struct {
 	Worker                 string
 	CreationTime           Opt[time.Time]
 	LastUpdateTime         Opt[time.Time]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always 0.
+	// Jobs with a higher priority are activated first within a partition.
 	Priority int32
 }
 
@@ -1441,6 +2030,17 @@ type JobUpdateRequest struct {
 	Changeset JobChangeset
 	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
+	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
+	JobLeaseToken Opt[string]
+}
+
+type JobWaitStateDetails struct {
+	WaitStateType     string
+	JobKey            JobKey
+	JobType           string
+	JobKind           JobKind
+	ListenerEventType Opt[JobListenerEventType]
+	Retries           Opt[int32]
 }
 
 type JobWorkerStatisticsFilter struct {
@@ -1506,8 +2106,19 @@ type MappingRuleFilter struct {
 	ClaimName Opt[string]
 	// The value the claim must have.
 	ClaimValue    Opt[string]
-	Name          Opt[string]
-	MappingRuleID Opt[string]
+	Name          Filter[string]
+	MappingRuleID Filter[string]
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []MappingRuleFilterFields
+}
+
+type MappingRuleFilterFields struct {
+	// The name of the token claim.
+	ClaimName Opt[string]
+	// The value the claim must have.
+	ClaimValue    Opt[string]
+	Name          Filter[string]
+	MappingRuleID Filter[string]
 }
 
 type MappingRuleResult struct {
@@ -1540,6 +2151,9 @@ type MessageCorrelationRequest struct {
 	CorrelationKey string
 	Variables      JSON
 	TenantID       Opt[string]
+	// The business id of the instance that the message starts. Running instances receive the message only if they have this
+	// id.
+	BusinessID Opt[string]
 }
 
 type MessageCorrelationResult struct {
@@ -1558,6 +2172,9 @@ type MessagePublicationRequest struct {
 	MessageID Opt[string]
 	Variables JSON
 	TenantID  Opt[string]
+	// The business id of the instance that the message starts. Running instances receive the message only if they have this
+	// id.
+	BusinessID Opt[string]
 }
 
 type MessagePublicationResult struct {
@@ -1576,8 +2193,15 @@ type MessageSubscriptionFilter struct {
 	LastUpdatedDate          Filter[time.Time]
 	MessageName              Filter[string]
 	// The value that matches a message to a subscription.
-	CorrelationKey Filter[string]
-	TenantID       Filter[string]
+	CorrelationKey           Filter[string]
+	TenantID                 Filter[string]
+	MessageSubscriptionType  Filter[MessageSubscriptionType]
+	ProcessDefinitionName    Filter[string]
+	ProcessDefinitionVersion Filter[int32]
+	ToolName                 Filter[string]
+	// The element's extension property inbound.type.
+	InboundConnectorType Filter[string]
+	BusinessID           Filter[string]
 }
 
 type MessageSubscriptionResult struct {
@@ -1593,22 +2217,18 @@ type MessageSubscriptionResult struct {
 	LastUpdatedDate          time.Time
 	MessageName              string
 	// The value that matches a message to a subscription.
-	CorrelationKey Opt[string]
-	TenantID       string
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	InboundConnectorType Opt[string]
-	// Added in API 8.10.
+	CorrelationKey          Opt[string]
 	MessageSubscriptionType MessageSubscriptionType
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	ProcessDefinitionName Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	// The element's extension properties whose names start with io.camunda.tool:.
+	ToolProperties           map[string]string
+	ProcessDefinitionName    Opt[string]
 	ProcessDefinitionVersion Opt[int32]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
+	// The element's extension property io.camunda.tool:name.
 	ToolName Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always empty.
-	ToolProperties map[string]string
+	// The element's extension property inbound.type.
+	InboundConnectorType Opt[string]
+	TenantID             string
+	BusinessID           Opt[string]
 }
 
 type MessageSubscriptionSearchQuery struct {
@@ -1624,6 +2244,13 @@ type MessageSubscriptionSearchQueryResult struct {
 	Items []MessageSubscriptionResult
 }
 
+type MessageWaitStateDetails struct {
+	WaitStateType string
+	MessageName   string
+	// The value that matches a message to a subscription.
+	CorrelationKey Opt[string]
+}
+
 type MigrateProcessInstanceMappingInstruction struct {
 	SourceElementID string
 	TargetElementID string
@@ -1635,13 +2262,74 @@ type ModifyProcessInstanceVariableInstruction struct {
 	ScopeID string
 }
 
+type OwnAuthorizationSearchResult struct {
+	Page                  SearchQueryPageResponse
+	Items                 []AuthorizationResult
+	AuthorizationsEnabled bool
+}
+
 type Partition struct {
 	// The number of the partition, from 1.
 	PartitionID int32
 	Role        PartitionRole
 	Health      PartitionHealth
-	// Added in API 8.10.
-	State PartitionState
+	State       PartitionState
+}
+
+type PartitionBackupInfo struct {
+	// The number of the partition, from 1.
+	PartitionID        int32
+	State              StateCode
+	FailureReason      Opt[string]
+	CreatedAt          Opt[time.Time]
+	LastUpdatedAt      Opt[time.Time]
+	SnapshotID         Opt[string]
+	FirstLogPosition   Opt[int64]
+	CheckpointPosition Opt[int64]
+	BrokerID           Opt[int32]
+	BrokerVersion      Opt[string]
+}
+
+type PartitionBackupRange struct {
+	// The number of the partition, from 1.
+	PartitionID int32
+	Start       *PartitionBackupState
+	End         *PartitionBackupState
+}
+
+type PartitionBackupState struct {
+	CheckpointID   int64
+	CheckpointType BackupType
+	// The number of the partition, from 1.
+	PartitionID         Opt[int32]
+	CheckpointPosition  int64
+	FirstLogPosition    int64
+	CheckpointTimestamp time.Time
+}
+
+type PartitionCheckpointState struct {
+	CheckpointID   int64
+	CheckpointType CheckpointType
+	// The number of the partition, from 1.
+	PartitionID         int32
+	CheckpointPosition  int64
+	CheckpointTimestamp time.Time
+}
+
+type PhysicalTenantBrokerTopology struct {
+	BrokerID   string
+	Partitions []Partition
+}
+
+type PhysicalTenantTopology struct {
+	// The isolated engine within the cluster. Tutti has one, "default".
+	PhysicalTenantID string
+	PartitionsCount  int32
+	// The number of replicas of each partition.
+	ReplicationFactor int32
+	// The last change of the topology.
+	LastCompletedChangeID string
+	Brokers               []PhysicalTenantBrokerTopology
 }
 
 type ProcessDefinitionElementStatisticsQuery struct {
@@ -1768,7 +2456,9 @@ type ProcessDefinitionStatisticsFilter struct {
 	EndDate   Filter[time.Time]
 	State     Filter[ProcessInstanceState]
 	// Whether it has an active incident.
-	HasIncident        Opt[bool]
+	HasIncident Opt[bool]
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate      Filter[time.Time]
 	TenantID           Filter[string]
 	Variables          []VariableValueFilterProperty
 	ProcessInstanceKey Filter[ProcessInstanceKey]
@@ -1796,12 +2486,35 @@ type ProcessDefinitionStatisticsFilter struct {
 	Or []BaseProcessInstanceFilterFields
 }
 
+type ProcessDefinitionVariableNameFilter struct {
+	Name Filter[string]
+}
+
+type ProcessDefinitionVariableNameSearchQuery struct {
+	Page Page
+	// The search conditions, all of which must match.
+	Filter *ProcessDefinitionVariableNameFilter
+}
+
+type ProcessDefinitionVariableNameSearchQueryResult struct {
+	Page  SearchQueryPageResponse
+	Items []ProcessDefinitionVariableNameSearchResult
+}
+
+type ProcessDefinitionVariableNameSearchResult struct {
+	Name string
+}
+
 type ProcessElementStatisticsResult struct {
 	ElementID string
 	Active    int64
 	Canceled  int64
 	Incidents int64
 	Completed int64
+}
+
+type ProcessInstanceBusinessIDAssignmentInstruction struct {
+	BusinessID string
 }
 
 type ProcessInstanceCallHierarchyEntry struct {
@@ -1818,7 +2531,7 @@ type ProcessInstanceCancellationBatchOperationRequest struct {
 }
 
 // ProcessInstanceCreationInstruction is a request to start a process instance, by process id or definition key.
-// It has one of: processDefinitionKey, processDefinitionId.
+// It has one of: processDefinitionKey, processDefinitionId, processDefinitionId and processDefinitionVersionTag.
 type ProcessInstanceCreationInstruction struct {
 	ProcessDefinitionKey Opt[ProcessDefinitionKey]
 	// Ignored, because the key determines the version.
@@ -1840,6 +2553,8 @@ type ProcessInstanceCreationInstruction struct {
 	Tags                []string
 	BusinessID          Opt[string]
 	ProcessDefinitionID Opt[string]
+	// Selects the most recently deployed version with this tag.
+	ProcessDefinitionVersionTag Opt[string]
 }
 
 // ProcessInstanceCreationRuntimeInstruction is an instruction that applies while the instance runs.
@@ -1871,7 +2586,9 @@ type ProcessInstanceFilter struct {
 	EndDate   Filter[time.Time]
 	State     Filter[ProcessInstanceState]
 	// Whether it has an active incident.
-	HasIncident        Opt[bool]
+	HasIncident Opt[bool]
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate      Filter[time.Time]
 	TenantID           Filter[string]
 	Variables          []VariableValueFilterProperty
 	ProcessInstanceKey Filter[ProcessInstanceKey]
@@ -1909,7 +2626,9 @@ type ProcessInstanceFilterFields struct {
 	EndDate   Filter[time.Time]
 	State     Filter[ProcessInstanceState]
 	// Whether it has an active incident.
-	HasIncident        Opt[bool]
+	HasIncident Opt[bool]
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate      Filter[time.Time]
 	TenantID           Filter[string]
 	Variables          []VariableValueFilterProperty
 	ProcessInstanceKey Filter[ProcessInstanceKey]
@@ -2028,6 +2747,8 @@ type ProcessInstanceResult struct {
 	StartDate                   time.Time
 	EndDate                     Opt[time.Time]
 	State                       ProcessInstanceState
+	// When the instance was suspended; set only while it is suspended.
+	SuspendedDate Opt[time.Time]
 	// Whether it has an active incident.
 	HasIncident          bool
 	TenantID             string
@@ -2041,8 +2762,13 @@ type ProcessInstanceResult struct {
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	Tags                   []string
 	BusinessID             Opt[string]
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	SuspendedDate Opt[time.Time]
+}
+
+type ProcessInstanceResumptionBatchOperationRequest struct {
+	// The search conditions, all of which must match.
+	Filter ProcessInstanceFilter
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference Opt[int64]
 }
 
 type ProcessInstanceSearchQuery struct {
@@ -2073,6 +2799,43 @@ type ProcessInstanceSequenceFlowsQueryResult struct {
 	Items []ProcessInstanceSequenceFlowResult
 }
 
+type ProcessInstanceSuspensionBatchOperationRequest struct {
+	// The search conditions, all of which must match.
+	Filter ProcessInstanceFilter
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference Opt[int64]
+}
+
+type ProcessInstanceWaitStateStatisticsQueryResult struct {
+	Items []ProcessInstanceWaitStateStatisticsResult
+}
+
+type ProcessInstanceWaitStateStatisticsResult struct {
+	ElementID    string
+	WaitingCount int64
+}
+
+type RebalanceCancellationResponse struct {
+	WasRunning bool
+}
+
+type ResolvedSecret struct {
+	Reference string
+	Value     string
+}
+
+type ResourceFilter struct {
+	ResourceKey  Filter[ResourceKey]
+	ResourceName Filter[string]
+	// The id of a resource, or * for all.
+	ResourceID Filter[string]
+	Version    Filter[int32]
+	// The version tag from the model.
+	VersionTag    Filter[string]
+	DeploymentKey Filter[DeploymentKey]
+	TenantID      Opt[string]
+}
+
 type ResourceResult struct {
 	ResourceName string
 	Version      int32
@@ -2082,6 +2845,52 @@ type ResourceResult struct {
 	ResourceID  string
 	TenantID    string
 	ResourceKey ResourceKey
+}
+
+type ResourceSearchQuery struct {
+	Page Page
+	// The sort criteria, in order of precedence.
+	Sort []SortField
+	// The search conditions, all of which must match.
+	Filter *ResourceFilter
+}
+
+type ResourceSearchQueryResult struct {
+	Page  SearchQueryPageResponse
+	Items []ResourceResult
+}
+
+type RestoreBrokerStatus struct {
+	BrokerID            string
+	PartitionsRestored  int32
+	PartitionsToRestore int32
+	Partitions          []RestorePartitionStatus
+}
+
+type RestorePartitionStatus struct {
+	// The number of the partition, from 1.
+	PartitionID int32
+	State       RestorePartitionStatusState
+	BackupIDs   []int64
+	CompletedAt Opt[time.Time]
+}
+
+type RestoreRequest struct {
+	From      Opt[time.Time]
+	To        Opt[time.Time]
+	BackupIDs []int64
+}
+
+type RestoreStatusResponse struct {
+	Status    RestoreStatusStatus
+	ChangeID  string
+	StartedAt Opt[time.Time]
+	Brokers   []RestoreBrokerStatus
+}
+
+type ResumeProcessInstanceRequest struct {
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference Opt[int64]
 }
 
 type RoleClientResult struct {
@@ -2112,8 +2921,15 @@ type RoleCreateResult struct {
 }
 
 type RoleFilter struct {
-	RoleID Opt[string]
-	Name   Opt[string]
+	RoleID Filter[string]
+	Name   Filter[string]
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []RoleFilterFields
+}
+
+type RoleFilterFields struct {
+	RoleID Filter[string]
+	Name   Filter[string]
 }
 
 type RoleGroupResult struct {
@@ -2181,6 +2997,12 @@ type RoleUserSearchResult struct {
 	Items []RoleUserResult
 }
 
+type RuntimeBackupState struct {
+	CheckpointStates []PartitionCheckpointState
+	BackupStates     []PartitionBackupState
+	Ranges           []PartitionBackupRange
+}
+
 // SearchQueryPageResponse is the total count and the cursors of a result page.
 type SearchQueryPageResponse struct {
 	// The number of matching items, capped at a limit.
@@ -2191,6 +3013,31 @@ type SearchQueryPageResponse struct {
 	StartCursor Opt[string]
 	// The cursor for requesting the next page; null if this page is empty.
 	EndCursor Opt[string]
+}
+
+type SecretListRequest struct {
+}
+
+type SecretListResult struct {
+	// Secret references, such as camunda.secrets.API_KEY.
+	References []string
+}
+
+type SecretResolutionError struct {
+	Reference string
+	Code      SecretErrorCode
+	Message   string
+}
+
+type SecretResolveRequest struct {
+	// Secret references, such as camunda.secrets.API_KEY.
+	References []string
+}
+
+type SecretResolveResult struct {
+	Resolved []ResolvedSecret
+	// Errors of the batch operation as a whole.
+	Errors []SecretResolutionError
 }
 
 type SetVariableRequest struct {
@@ -2212,6 +3059,11 @@ type SignalBroadcastResult struct {
 	SignalKey SignalKey
 }
 
+type SignalWaitStateDetails struct {
+	WaitStateType string
+	SignalName    string
+}
+
 // SourceElementInstruction is the source of a move: one or all instances of an element.
 // SourceType selects the variant: "byId", "byKey".
 type SourceElementInstruction struct {
@@ -2226,16 +3078,34 @@ type StatusMetric struct {
 	LastUpdatedAt Opt[time.Time]
 }
 
+type SuspendProcessInstanceRequest struct {
+	// A caller-defined number for tracing the effects of the request.
+	OperationReference Opt[int64]
+}
+
 type SystemConfigurationResponse struct {
-	JobMetrics JobMetricsConfigurationResponse
-	// Added in API 8.10.
+	JobMetrics     JobMetricsConfigurationResponse
+	Components     ComponentsConfigurationResponse
+	Deployment     DeploymentConfigurationResponse
 	Authentication AuthenticationConfigurationResponse
-	// Added in API 8.10.
-	Cloud CloudConfigurationResponse
-	// Added in API 8.10.
-	Components ComponentsConfigurationResponse
-	// Added in API 8.10.
-	Deployment DeploymentConfigurationResponse
+	Cloud          CloudConfigurationResponse
+}
+
+type TakeHistoryBackupRequest struct {
+	BackupID int64
+}
+
+type TakeHistoryBackupResponse struct {
+	BackupID           int64
+	ScheduledSnapshots []string
+}
+
+type TakeRuntimeBackupRequest struct {
+	BackupID Opt[int64]
+}
+
+type TakeRuntimeBackupResponse struct {
+	BackupID int64
 }
 
 type TenantClientSearchQueryRequest struct {
@@ -2312,6 +3182,14 @@ type TenantUserSearchQueryRequest struct {
 	Sort []SortField
 }
 
+type TimerWaitStateDetails struct {
+	WaitStateType string
+	// When the timer fires, in milliseconds since 1970.
+	DueDate Opt[int64]
+	// 0 for a timer that fires once, -1 for an endless cycle.
+	Repetitions Opt[int32]
+}
+
 type TopologyResponse struct {
 	Brokers         []BrokerInfo
 	ClusterID       Opt[string]
@@ -2328,6 +3206,8 @@ type TopologyResponse struct {
 type UpdateClusterVariableRequest struct {
 	// Any JSON value.
 	Value JSON
+	// Replaces all metadata. If omitted, the metadata is kept.
+	Metadata map[string]JSON
 }
 
 type UpdateGlobalTaskListenerRequest struct {
@@ -2365,6 +3245,14 @@ type UserCreateResult struct {
 }
 
 type UserFilter struct {
+	Username Filter[string]
+	Name     Filter[string]
+	Email    Filter[string]
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []UserFilterFields
+}
+
+type UserFilterFields struct {
 	Username Filter[string]
 	Name     Filter[string]
 	Email    Filter[string]
@@ -2436,17 +3324,18 @@ type UserTaskEffectiveVariableSearchQueryRequest struct {
 }
 
 type UserTaskFilter struct {
-	State     Filter[UserTaskState]
-	Assignee  Filter[string]
-	Priority  Filter[int32]
-	ElementID Opt[string]
-	Name      Filter[string]
+	State      Filter[UserTaskState]
+	Assignee   Filter[string]
+	BusinessID Filter[string]
+	Priority   Filter[int32]
+	ElementID  Opt[string]
+	Name       Filter[string]
 	// A group whose members may claim the task.
 	CandidateGroup Filter[string]
 	// A user who may claim the task.
 	CandidateUser       Filter[string]
 	TenantID            Filter[string]
-	ProcessDefinitionID Opt[string]
+	ProcessDefinitionID Filter[string]
 	CreationDate        Filter[time.Time]
 	CompletionDate      Filter[time.Time]
 	// When to look at the task again.
@@ -2458,8 +3347,40 @@ type UserTaskFilter struct {
 	// Conditions on local variables of the task.
 	LocalVariables       []VariableValueFilterProperty
 	UserTaskKey          Opt[UserTaskKey]
-	ProcessDefinitionKey Opt[ProcessDefinitionKey]
-	ProcessInstanceKey   Opt[ProcessInstanceKey]
+	ProcessDefinitionKey Filter[ProcessDefinitionKey]
+	ProcessInstanceKey   Filter[ProcessInstanceKey]
+	ElementInstanceKey   Opt[ElementInstanceKey]
+	Tags                 []string
+	// Alternative filters. At least one must match, in addition to the other conditions.
+	Or []UserTaskFilterFields
+}
+
+type UserTaskFilterFields struct {
+	State      Filter[UserTaskState]
+	Assignee   Filter[string]
+	BusinessID Filter[string]
+	Priority   Filter[int32]
+	ElementID  Opt[string]
+	Name       Filter[string]
+	// A group whose members may claim the task.
+	CandidateGroup Filter[string]
+	// A user who may claim the task.
+	CandidateUser       Filter[string]
+	TenantID            Filter[string]
+	ProcessDefinitionID Filter[string]
+	CreationDate        Filter[time.Time]
+	CompletionDate      Filter[time.Time]
+	// When to look at the task again.
+	FollowUpDate Filter[time.Time]
+	// When the task is due.
+	DueDate Filter[time.Time]
+	// Conditions on variables of the process instance.
+	ProcessInstanceVariables []VariableValueFilterProperty
+	// Conditions on local variables of the task.
+	LocalVariables       []VariableValueFilterProperty
+	UserTaskKey          Opt[UserTaskKey]
+	ProcessDefinitionKey Filter[ProcessDefinitionKey]
+	ProcessInstanceKey   Filter[ProcessInstanceKey]
 	ElementInstanceKey   Opt[ElementInstanceKey]
 	Tags                 []string
 }
@@ -2515,10 +3436,9 @@ type UserTaskResult struct {
 	ProcessInstanceKey   ProcessInstanceKey
 	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
+	BusinessID             Opt[string]
 	FormKey                Opt[FormKey]
 	Tags                   []string
-	// Added in API 8.10. Tutti does not support this yet; the value is always null.
-	BusinessID Opt[string]
 }
 
 type UserTaskSearchQuery struct {
@@ -2550,6 +3470,13 @@ type UserTaskVariableSearchQueryRequest struct {
 	Sort []SortField
 	// The search conditions, all of which must match.
 	Filter *UserTaskVariableFilter
+}
+
+type UserTaskWaitStateDetails struct {
+	WaitStateType string
+	TaskKey       UserTaskKey
+	// When the task is due.
+	DueDate Opt[time.Time]
 }
 
 type UserUpdateRequest struct {
@@ -2617,3 +3544,7 @@ type VariableValueFilterProperty struct {
 	Name  string
 	Value Filter[string]
 }
+
+// WaitStateDetails is a union. It is one of [JobWaitStateDetails], [MessageWaitStateDetails],
+// [UserTaskWaitStateDetails], [TimerWaitStateDetails], [SignalWaitStateDetails] or [ConditionWaitStateDetails].
+type WaitStateDetails struct{ Variant }

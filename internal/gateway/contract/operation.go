@@ -11,11 +11,12 @@ import (
 
 // Operation is an operation of the contract.
 type Operation struct {
-	ID      string // operationId: "createProcessInstance"
-	Method  string
-	Path    string // http.ServeMux pattern relative to /v2: "/jobs/{jobKey}/completion"
-	Tag     string
-	Summary string
+	ID       string // operationId: "createProcessInstance"
+	Method   string
+	Path     string // as in the contract: "/jobs/{jobKey}/completion", "/cluster/v2/status"
+	FullPath string // http.ServeMux pattern: "/v2/jobs/{jobKey}/completion", "/cluster/v2/status"
+	Tag      string
+	Summary  string
 	// RequestType is the content type of the request body, or empty if there is no body.
 	RequestType  string
 	BodyRequired bool

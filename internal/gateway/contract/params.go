@@ -2,6 +2,7 @@ package contract
 
 import (
 	"bytes"
+	"fmt"
 	"strconv"
 	"strings"
 	"time"
@@ -29,6 +30,16 @@ func (p *params) violate(in Location, name, message string) {
 // pathKey reads a key in the path.
 func (p *params) pathKey(name string) int64 {
 	return p.checkKey(InPath, name, p.q.Params.PathValue(name))
+}
+
+// pathInteger reads an integer from low to high in the path.
+func (p *params) pathInteger(name string, low, high int64) int64 {
+	text := p.q.Params.PathValue(name)
+	n, err := strconv.ParseInt(text, 10, 64)
+	if err != nil || n < low || n > high {
+		p.violate(InPath, name, fmt.Sprintf("must be a whole number from %d to %d, found %s", low, high, quote(text)))
+	}
+	return n
 }
 
 // pathString reads a string path parameter; rule may be nil.
@@ -73,6 +84,18 @@ func (p *params) queryString(name string, required bool, rule *stringRule) Opt[s
 		return Opt[string]{}
 	}
 	return Some(p.checkString(InQuery, name, text, rule))
+}
+
+func queryEnum[T ~string](p *params, name string, required bool, values []string) Opt[T] {
+	text, ok := p.query(name, required)
+	if !ok {
+		return Opt[T]{}
+	}
+	v, ok := findEnumValue(values, text)
+	if !ok {
+		p.violate(InQuery, name, "must be one of "+strings.Join(values, ", ")+", found "+quote(text))
+	}
+	return Some(T(v))
 }
 
 func (p *params) queryBool(name string, required bool) Opt[bool] {

@@ -89,15 +89,23 @@ func (r *reader) enum(values []string) string {
 		return ""
 	}
 	text := r.scanString()
-	for _, v := range values {
-		if v == string(text) {
-			return v
-		}
+	if v, ok := findEnumValue(values, string(text)); ok {
+		return v
 	}
 	if r.err == nil {
 		r.violate("must be one of " + strings.Join(values, ", ") + ", found " + quote(string(text)))
 	}
 	return ""
+}
+
+// findEnumValue returns the element of values that equals text, ignoring case.
+func findEnumValue(values []string, text string) (string, bool) {
+	for _, v := range values {
+		if len(v) == len(text) && strings.EqualFold(v, text) {
+			return v, true
+		}
+	}
+	return "", false
 }
 
 const keyShape = "a key: a whole number within 64 bits, as a decimal string"

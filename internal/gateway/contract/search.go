@@ -20,7 +20,7 @@ const (
 	OpLt
 	OpLte
 	OpHasAll   // the field is a list that contains all of Values (tags)
-	OpVariable // a variable called Name matches every condition in All
+	OpVariable // the variable or metadata entry called Name matches every condition in All
 	OpOr       // all conditions of at least one group in Any match
 )
 
@@ -172,8 +172,6 @@ func (p Page) paging() Page {
 var (
 	sortFields = fieldTable{names: []string{"field", "order"}, required: 1, closed: true}
 	sortOrders = []string{"ASC", "DESC"}
-	// lowerSortOrders includes the lower-case spellings that older clients send.
-	lowerSortOrders = []string{"ASC", "DESC", "asc", "desc"}
 )
 
 // sort reads sort criteria. Only the given fields are allowed.
@@ -192,7 +190,7 @@ func (r *reader) sort(fields []string) []SortField {
 				}
 			case "order":
 				if r.optional(&seen, 1) {
-					s.Desc = strings.EqualFold(r.enum(lowerSortOrders), sortOrders[1])
+					s.Desc = r.enum(sortOrders) == "DESC"
 				}
 			default:
 				r.skipUnknown(&sortFields)

@@ -140,3 +140,6 @@ func appendMap[T any](b []byte, m map[string]T, write func([]byte, T) []byte) []
 	}
 	return append(b, '}')
 }
+
+// Variant is a pointer to one of the types that a union in a response can hold.
+type Variant interface{ AppendJSON(b []byte) []byte }

@@ -246,7 +246,7 @@ func TestInstanceAndDefinitionCalls(t *testing.T) {
 	}
 	top := must[*protocol.TopologyResponse](t)(s.Topology(ctx, &protocol.TopologyRequest{}, grpc.UseCompressor(gzip.Name)))
 	if p := top.Brokers[0].Partitions[0]; p.PartitionId != 1 || p.Role != protocol.Partition_LEADER ||
-		p.Health != protocol.Partition_HEALTHY || !strings.HasPrefix(top.GatewayVersion, "8.9.") {
+		p.Health != protocol.Partition_HEALTHY || !strings.HasPrefix(top.GatewayVersion, "8.10.") {
 		t.Errorf("the topology is %v", top)
 	}
 }

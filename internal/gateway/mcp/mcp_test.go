@@ -180,7 +180,7 @@ func TestDefinitionTaskAndVariableTools(t *testing.T) {
 		t.Errorf("there are %d tools", len(list.Tools))
 	}
 	a.must("getClusterStatus", nil)
-	if v, _ := a.must("getTopology", nil)["gatewayVersion"].(string); !strings.HasPrefix(v, "8.9") {
+	if v, _ := a.must("getTopology", nil)["gatewayVersion"].(string); !strings.HasPrefix(v, "8.10") {
 		t.Errorf("the version is %s", v)
 	}
 	definition := map[string]any{

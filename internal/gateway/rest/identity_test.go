@@ -58,7 +58,7 @@ var identityScripts = map[string]string{
 		POST /users {"username":"gil","password":"x"} -> 201
 		POST /groups {"groupId":"crew","name":"Crew"} -> 201 "description":""
 		POST /groups {"groupId":"crew","name":"Crew"} -> 409 ALREADY_EXISTS
-		POST /groups {"groupId":"","name":""} -> 400 'name' must not be blank
+		POST /groups {"groupId":"x","name":""} -> 400 'name' must not be blank
 		GET /groups/crew -> 200 "name":"Crew"
 		GET /groups/none -> 404 NOT_FOUND
 		PUT /groups/crew {"name":"The crew","description":"All of them"} -> 200 "description":"All of them"

@@ -21,7 +21,7 @@ func (s *Server) registerRoutes() {
 		if s.options.Middleware != nil {
 			h = s.options.Middleware(op, h)
 		}
-		s.mux.Handle(op.Method+" "+Base+op.Path, h)
+		s.mux.Handle(op.Method+" "+op.FullPath, h)
 	}
 	s.mux.Handle("GET "+Base+"/openapi.json", openAPIHandler())
 	s.mux.HandleFunc("GET /{$}", s.serveIndex)

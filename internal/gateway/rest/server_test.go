@@ -226,7 +226,7 @@ func TestEveryOperationIsRouted(t *testing.T) {
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
 		w := httptest.NewRecorder()
-		s.ServeHTTP(w, httptest.NewRequest(op.Method, Base+op.Path, nil))
+		s.ServeHTTP(w, httptest.NewRequest(op.Method, op.FullPath, nil))
 		if w.Code != http.StatusNotImplemented || !strings.Contains(w.Body.String(), op.ID) {
 			t.Errorf("%s %s: %d %s", op.Method, op.Path, w.Code, w.Body)
 		}

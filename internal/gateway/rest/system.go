@@ -61,9 +61,9 @@ func (a *API) registerSystem(h *contract.Handlers) {
 }
 
 // apiVersion is the Camunda 8 version that the cluster reports. Public tools select features by it.
-const apiVersion = "8.9.0"
+const apiVersion = "8.10.0"
 
-// Version returns the API version with Tutti's version as build metadata, such as "8.9.0+tutti.0.3.1".
+// Version returns the API version with Tutti's version as build metadata, such as "8.10.0+tutti.0.3.1".
 func Version(own string) string {
 	return apiVersion + "+tutti." + strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r == '.' || r == '-' {

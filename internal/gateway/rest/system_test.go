@@ -12,7 +12,7 @@ func TestTopologyReportsAPIVersion(t *testing.T) {
 	a := s.must("GET", "/topology", "")
 	spoken, _ := openAPIDocument.at("info")["version"].(string)
 	for _, version := range []string{a.text("gatewayVersion"), a.text("brokers", 0, "version")} {
-		if !strings.HasPrefix(version, spoken+".") || version != "8.9.0+tutti.v0.3.1-2-gabc123-dirty" {
+		if !strings.HasPrefix(version, spoken+".") || version != "8.10.0+tutti.v0.3.1-2-gabc123-dirty" {
 			t.Errorf("got %q for version %s of the API", version, spoken)
 		}
 	}

@@ -18,7 +18,7 @@ var routes = func() *http.ServeMux {
 	mux := http.NewServeMux()
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
-		mux.Handle(op.Method+" "+base+op.Path, operationRoute(op.ID))
+		mux.Handle(op.Method+" "+op.FullPath, operationRoute(op.ID))
 	}
 	return mux
 }()
@@ -84,11 +84,15 @@ func (c checkingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, path, ok := strings.Cut(r.URL.EscapedPath(), base+"/")
+	prefix, path, ok := strings.Cut(r.URL.EscapedPath(), base+"/")
 	if !ok {
 		return response, nil
 	}
-	probe, err := http.NewRequest(r.Method, base+"/"+path, nil)
+	path = base + "/" + path
+	if strings.HasSuffix(prefix, "/cluster") {
+		path = "/cluster" + path
+	}
+	probe, err := http.NewRequest(r.Method, path, nil)
 	if err != nil {
 		return response, nil // unreachable: the path was already parsed once
 	}

@@ -49,6 +49,17 @@ func TestResultsMatchSchemas(t *testing.T) {
 
 // fill sets v and all its fields to non-zero values.
 func fill(v reflect.Value) {
+	for _, union := range []any{
+		contract.AgentInstanceMessageContent{ContentType: contract.Some("TEXT"), Text: contract.Some("a")},
+		contract.WaitStateDetails{Variant: &contract.TimerWaitStateDetails{WaitStateType: "TIMER"}},
+		contract.ClusterRestoreOperation{Variant: &contract.ClusterRestoreBrokerOperation{}},
+		map[string]contract.JSON{"a": contract.JSON("1")},
+	} {
+		if v.Type() == reflect.TypeOf(union) {
+			v.Set(reflect.ValueOf(union))
+			return
+		}
+	}
 	switch v.Kind() {
 	case reflect.String:
 		v.SetString("a")

@@ -60,8 +60,11 @@ func (c *validator) checkValue(schema map[string]any, value any, path string) {
 		}
 		return
 	}
-	if one, ok := schema["oneOf"].([]any); ok && !c.matchesAny(one, value) {
-		c.report(path, "is none of the choices: %v", value)
+	if one, ok := schema["oneOf"].([]any); ok {
+		if !c.matchesAny(one, value) {
+			c.report(path, "is none of the choices: %v", value)
+		}
+		return
 	}
 	if values, ok := schema["enum"].([]any); ok && !slices.Contains(values, value) {
 		c.report(path, "must be one of %v, found %v", values, value)
