@@ -23,7 +23,7 @@ func (w *world) distant() *faultnet.Network {
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		w.addresses[id] = there
+		w.setAddress(id, there)
 	}
 	return n
 }

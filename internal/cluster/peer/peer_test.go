@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -24,10 +25,23 @@ const patient = time.Minute
 // world is the nodes of a test and where they are.
 type world struct {
 	t         testing.TB
+	mu        sync.Mutex // guards addresses against the nodes; only the test goroutine writes
 	addresses map[uint64]string
 }
 
-func newWorld(t testing.TB) *world { return &world{t, map[uint64]string{}} }
+func newWorld(t testing.TB) *world { return &world{t: t, addresses: map[uint64]string{}} }
+
+func (w *world) address(id uint64) string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.addresses[id]
+}
+
+func (w *world) setAddress(id uint64, address string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.addresses[id] = address
+}
 
 // node is one of them, with the messages that it was sent.
 type node struct {
@@ -48,14 +62,14 @@ func (w *world) open(id uint64, change ...func(*peer.Options)) *node {
 		w.t.Fatal(err)
 	}
 	n.address = listener.Addr().String()
-	w.addresses[id] = n.address
+	w.setAddress(id, n.address)
 	o := peer.Options{
 		Listener: listener,
 		Secret:   []byte(secret),
 		Node:     id,
 		Patience: patient,
 		Logger:   slog.New(slog.NewTextHandler(w.t.Output(), nil)),
-		Address:  func(node uint64) string { return w.addresses[node] },
+		Address:  w.address,
 		Raft:     func(m *raftpb.Message) { n.messages <- m },
 	}
 	for _, c := range change {
@@ -183,7 +197,7 @@ func TestANodeGoesAwayAndComesBack(t *testing.T) {
 func TestAnotherNodeAtTheSameAddressGetsNothingThatWasNotForIt(t *testing.T) {
 	w := newWorld(t)
 	a, b := w.open(1), w.open(2)
-	w.addresses[3] = b.address
+	w.setAddress(3, b.address)
 	a.Send([]*raftpb.Message{message(1, 3, raftpb.MsgHeartbeat, "")})
 	a.Send([]*raftpb.Message{message(1, 2, raftpb.MsgHeartbeatResp, "")})
 	b.want(t, 1, raftpb.MsgHeartbeatResp)
