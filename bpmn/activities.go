@@ -110,13 +110,16 @@ const (
 	ListenerStart ListenerEvent = iota
 	ListenerEnd
 	ListenerBeforeAll // once, before the first instance of a multi-instance activity
+	ListenerCancel    // on the process only, after all its elements have been terminated
 )
 
-// String returns the attribute value: start, end or beforeAll.
+// String returns the attribute value: start, end, beforeAll or cancel.
 func (e ListenerEvent) String() string {
 	switch e {
 	case ListenerEnd:
 		return "end"
+	case ListenerCancel:
+		return "cancel"
 	case ListenerBeforeAll:
 		return "beforeAll"
 	}

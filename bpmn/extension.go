@@ -198,17 +198,19 @@ func (b *builder) mappings(n *node, name string) []Mapping {
 func (b *builder) listeners(n *node, want func(ListenerEvent) bool) []Listener {
 	var out []Listener
 	eachZeebeChild(extension(n, "executionListeners"), "executionListener", func(c *node) {
-		l := Listener{Headers: nil}
+		var l Listener
 		switch c.attr("eventType") {
 		case "start":
 			l.Event = ListenerStart
 		case "end":
 			l.Event = ListenerEnd
+		case "cancel":
+			l.Event = ListenerCancel
 		case "beforeAll":
 			l.Event = ListenerBeforeAll
 		default:
-			b.addf(c, "eventType is '%s'; expected start or end, or beforeAll on a multi-instance activity",
-				clip(c.attr("eventType")))
+			b.addf(c, "eventType is '%s'; expected start or end, beforeAll on a multi-instance activity, "+
+				"or cancel on the process", clip(c.attr("eventType")))
 			return
 		}
 		if !want(l.Event) {

@@ -77,6 +77,8 @@ func (pb *processBuilder) checkListeners(e *Element, n *node) {
 	for _, l := range e.Listeners {
 		bad := ""
 		switch {
+		case l.Event == ListenerCancel && e.Type != ProcessType:
+			bad = "work on the process only"
 		case l.Event == ListenerBeforeAll:
 			bad = "work on multi-instance activities only"
 		case e.Type == BoundaryEvent && n.child("compensateEventDefinition") != nil:

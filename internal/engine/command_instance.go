@@ -146,15 +146,15 @@ func checkStartElements(tx *Tx, m *Model, starts []*bpmn.Element, doc JSONVariab
 	return nil
 }
 
-// CancelInstance terminates a root process instance. A second cancellation skips canceling listeners that block the
-// first.
+// CancelInstance terminates a root process instance. A second cancellation skips canceling task listeners that block
+// the first, but never the cancel listeners of a process.
 type CancelInstance struct{ Key int64 }
 
 // Execute implements Command.
 func (c *CancelInstance) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	i := tx.Instances.Get(c.Key)
 	if i == nil || i.Scope != 0 {
-		return nil, Reject(NotFound, "No process instance with key %d is active: it does not exist or has ended.", c.Key)
+		return nil, rejectNoInstance(c.Key)
 	}
 	if p := tx.Instances.Process(c.Key); p.Parent != 0 {
 		return nil, Reject(InvalidState,
@@ -164,6 +164,10 @@ func (c *CancelInstance) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if i.Stage == state.Terminate && !tx.Scheduler.isStopped(i.Root) {
 		if tx.Scheduler.hasQueuedSteps(i.Root) {
 			return nil, Reject(InvalidState, "Process instance %d is already being canceled.", c.Key)
+		}
+		if process := findCancelListener(tx, i); process != 0 {
+			return nil, Reject(InvalidState, "Process instance %d is already being canceled, and waits for a cancel "+
+				"listener of process instance %d. Complete the listener's job, or resolve its incident.", c.Key, process)
 		}
 		i.Forced = true
 	}
@@ -181,7 +185,7 @@ type SetVariables struct {
 
 // Execute implements Command.
 func (c *SetVariables) Execute(tx *Tx, call Call) (any, *Rejection) {
-	n, r := tx.Instances.ForCommand(c.Scope)
+	n, r := tx.Instances.forCommandDuringSuspension(c.Scope)
 	if r != nil {
 		return nil, r
 	}
@@ -193,6 +197,9 @@ func (c *SetVariables) Execute(tx *Tx, call Call) (any, *Rejection) {
 	if n.Instance.UserTask == 0 || t == nil {
 		tx.Variables.set(n, c.Variables, c.Local)
 		return nil, nil
+	}
+	if r := tx.Suspensions.RejectIfSuspended(n.Instance.Process); r != nil {
+		return nil, r
 	}
 	if t.State != taskCreated { // setting them is an update transition, with listeners
 		return nil, rejectTaskState(t, "updated")

@@ -131,6 +131,9 @@ func (c *UpdateJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if c.Retries != nil && *c.Retries < 1 {
 		return nil, Reject(InvalidArgument, "Job %d needs a positive number of retries, but got %d.", c.Key, *c.Retries)
 	}
+	if r := tx.Suspensions.RejectIfSuspended(j.ProcessInstance); r != nil {
+		return nil, r
+	}
 	if c.Timeout != nil && !j.Activated {
 		return nil, Reject(InvalidArgument, "The timeout of job %d cannot be changed: no worker has activated it.", c.Key)
 	}

@@ -60,6 +60,7 @@ type Activated struct {
 const (
 	maxForbiddenJobs  = 2000
 	maxOversizedBytes = 16 << 20
+	maxSuspendedJobs  = 2000 // found before the suspension of their instance has withdrawn them
 )
 
 // Execute implements Command.
@@ -108,10 +109,15 @@ type activationBuilder struct {
 	out            *Activated
 	bytes          int // size of the variables in the response
 	oversizedBytes int // size of the variables of jobs too large to return
+	suspended      int // number of jobs withdrawn because their process instance is suspended
 }
 
 // add activates j, or withholds it if no worker can process it. It returns false if the response is full.
 func (h *activationBuilder) add(tx *Tx, j *record.Job) bool {
+	if tx.Suspensions.deferJob(j) {
+		h.suspended++
+		return h.suspended < maxSuspendedJobs
+	}
 	if tx.Scheduler.isStopped(j.RootInstance) { // the job could not be completed
 		tx.State.RemoveActivatable(j)
 		j.Withheld = true

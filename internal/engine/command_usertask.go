@@ -15,6 +15,9 @@ func (ut *UserTasks) forCommand(key int64, verb string) (*Node, *state.UserTask,
 		return nil, nil, Reject(NotFound,
 			"User task %d cannot be %s: no such task is open. It does not exist, or was completed or canceled.", key, verb)
 	}
+	if r := ut.tx.Suspensions.RejectIfSuspended(t.ProcessInstance); r != nil {
+		return nil, nil, r
+	}
 	if t.State != taskCreated {
 		return nil, nil, rejectTaskState(t, verb)
 	}
@@ -91,7 +94,7 @@ type UpdateTask struct {
 // Execute implements Command.
 func (c *UpdateTask) Execute(tx *Tx, call Call) (any, *Rejection) {
 	n, t, r := tx.UserTasks.forCommand(c.Key, "updated")
-	if r != nil {
+	if r != nil && r.Code != InvalidState {
 		return nil, r
 	}
 	if c.TaskChange == (TaskChange{}) && c.Action == "" {
@@ -100,6 +103,9 @@ func (c *UpdateTask) Execute(tx *Tx, call Call) (any, *Rejection) {
 			"of user task %d, or the request must have an action, but there is neither.", c.Key)
 	}
 	if r := c.validate(c.Key); r != nil {
+		return nil, r
+	}
+	if r != nil { // reported last, because a conflict suggests that the same request can succeed later
 		return nil, r
 	}
 	tr := &state.Transition{Target: t.UserTask, Request: call.Request}

@@ -113,6 +113,10 @@ type ownedChangeSet struct {
 // scheduleEvaluation schedules one step for each process instance that the last step or command changed.
 func (cs *conditions) scheduleEvaluation() {
 	for _, c := range cs.changes {
+		if cs.tx.Suspensions.IsSuspended(c.set.Process) {
+			cs.tx.Suspensions.deferChanges(c.set)
+			continue
+		}
 		cs.tx.Schedule(c.root, Step{Op: OpCondition, Payload: c.set})
 	}
 	cs.changes = cs.changes[:0]

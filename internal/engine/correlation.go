@@ -176,7 +176,7 @@ func (ss *Subscriptions) forDelivery(n *Node, m *delivery) *state.ProcessSub {
 func (m *delivery) Handle(tx *Tx, from int32) {
 	n := tx.Instances.Node(m.Instance)
 	s := tx.Subscriptions.forDelivery(n, m)
-	if n == nil || s == nil || s.Key != m.Key {
+	if n == nil || s == nil || s.Key != m.Key || tx.Suspensions.deferSubscription(n, s) {
 		m.reject(tx, from)
 		return
 	}

@@ -125,6 +125,8 @@ func onCalledInstanceEnded(tx *Tx, child *Node, p *state.Process, finalState str
 	n.Instance.Called = 0
 	tx.Instances.MarkDirty(n.Instance)
 	switch {
+	case n.Instance.Stage == state.Terminate && tx.Suspensions.IsSuspended(n.Instance.Process):
+		tx.Schedule(n.Instance.Root, Step{Op: opFinishTermination, Key: n.Instance.Key})
 	case n.Instance.Stage == state.Terminate:
 		tx.Lifecycle.finishTermination(n)
 	case finalState == stateCompleted:

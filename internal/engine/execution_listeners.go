@@ -6,8 +6,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// Execution listeners are jobs that run sequentially when an element starts or ends. Instance.Listener counts the
-// finished listeners of the current stage.
+// Execution listeners are jobs that run sequentially when an element starts or ends, or a process instance is
+// terminated. Instance.Listener counts the finished listeners of the current stage.
 
 // Job kinds as the API names them.
 const (
@@ -20,7 +20,51 @@ const (
 var listenerEvents = map[bpmn.ListenerEvent]string{
 	bpmn.ListenerStart:     "START",
 	bpmn.ListenerEnd:       "END",
-	bpmn.ListenerBeforeAll: "UNSPECIFIED",
+	bpmn.ListenerBeforeAll: "BEFORE_ALL",
+	bpmn.ListenerCancel:    eventCancel,
+}
+
+const eventCancel = "CANCEL"
+
+// listenerStage returns the stage in which the listeners of an event run.
+func listenerStage(event bpmn.ListenerEvent) state.Stage {
+	switch event {
+	case bpmn.ListenerEnd:
+		return state.EndListeners
+	case bpmn.ListenerCancel:
+		return state.Terminate
+	}
+	return state.StartListeners
+}
+
+// runsCancelListeners reports whether i is a terminating process instance whose elements have all ended.
+func runsCancelListeners(i *state.Instance) bool {
+	return i.Scope == 0 && i.Stage == state.Terminate && i.Tokens == 0
+}
+
+// findCancelListener returns the key of a process instance at or below i that waits for a cancel listener, or 0.
+func findCancelListener(tx *Tx, i *state.Instance) int64 {
+	switch {
+	case runsCancelListeners(i):
+		return i.Key
+	case i.Called != 0:
+		return findCancelListener(tx, tx.Instances.Get(i.Called))
+	case i.Tokens > 0:
+		for _, child := range tx.Instances.Children(i.Key) {
+			if process := findCancelListener(tx, tx.Instances.Get(child)); process != 0 {
+				return process
+			}
+		}
+	}
+	return 0
+}
+
+// continuationOf returns the step that continues n after a listener or an incident.
+func continuationOf(n *Node) Step {
+	if runsCancelListeners(n.Instance) {
+		return Step{Op: opFinishTermination, Key: n.Instance.Key}
+	}
+	return Step{Op: opResume, Key: n.Instance.Key}
 }
 
 // startNextListener creates the job of the next listener of the current stage; waits is false if all have run. As in
@@ -35,7 +79,7 @@ func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
 	before := n.Instance.Listener
 	for i := range n.Element.Listeners {
 		l := &n.Element.Listeners[i]
-		if (l.Event == bpmn.ListenerEnd) != (n.Instance.Stage == state.EndListeners) {
+		if listenerStage(l.Event) != n.Instance.Stage {
 			continue
 		}
 		if before--; before >= 0 {
@@ -57,8 +101,8 @@ func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
 	return false, nil
 }
 
-// completeExecutionListener continues n after a listener's job. The variables of a start listener become local; those
-// of an end listener are propagated.
+// completeExecutionListener continues n after a listener's job. The variables of a start or cancel listener become
+// local; those of an end listener are propagated.
 func completeExecutionListener(tx *Tx, n *Node, vars []byte) {
 	if n.Instance.Stage == state.EndListeners {
 		tx.Variables.propagateResult(tx.Variables.outputScope(n), vars)
@@ -67,7 +111,7 @@ func completeExecutionListener(tx *Tx, n *Node, vars []byte) {
 	}
 	n.Instance.Listener++
 	tx.Instances.MarkDirty(n.Instance)
-	tx.Schedule(n.Instance.Root, Step{Op: opResume, Key: n.Instance.Key})
+	tx.Schedule(n.Instance.Root, continuationOf(n))
 }
 
 // elementHeaders returns the custom headers of an element's job or user task.

@@ -95,7 +95,7 @@ func (c *ResolveIncident) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	}
 	n.Instance.StaleInputs = tx.Lifecycle.activatingElement(n) != nil
 	tx.Instances.MarkDirty(n.Instance)
-	tx.Schedule(n.Instance.Root, Step{Op: opResume, Key: n.Instance.Key})
+	tx.Schedule(n.Instance.Root, continuationOf(n))
 	if n.Instance.UserTask != 0 { // the incident may belong to a task listener
 		tx.Schedule(n.Instance.Root, Step{Op: OpTask, Key: n.Instance.Key})
 	}

@@ -17,7 +17,7 @@ func (s *stateSnapshot) checkJoins(tx *engine.Tx, report func(string, ...any)) {
 	for at, taken := range s.joins {
 		scope := tx.Instances.Node(at.scope)
 		gateway := scope.Model.Process.Elements[at.gateway]
-		if gateway.Type != bpmn.InclusiveGateway || s.stopped[scope.Instance.Root] {
+		if gateway.Type != bpmn.InclusiveGateway || s.stopped[scope.Instance.Root] || s.suspended[scope.Instance.Process] {
 			continue
 		}
 		comes := false

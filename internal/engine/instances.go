@@ -148,13 +148,27 @@ func (is *Instances) nodeOrPlaceholder(inst *state.Instance) *Node {
 // Parent returns the scope that contains n, or nil for a process instance.
 func (is *Instances) Parent(n *Node) *Node { return is.Node(n.Instance.Scope) }
 
+func rejectNoInstance(key int64) *Rejection {
+	return Reject(NotFound, "No process instance with key %d is active: it does not exist or has ended.", key)
+}
+
 func rejectStopped(root int64) *Rejection {
 	return Reject(InvalidState, "Process instance %d was stopped after an internal error. It can only be canceled.", root)
 }
 
 // ForCommand returns the element instance that a command targets, or nil if it has ended. It rejects the command if the
-// instance is stopped or being migrated.
+// instance is suspended, stopped or being migrated.
 func (is *Instances) ForCommand(key int64) (*Node, *Rejection) {
+	if i := is.Get(key); i != nil {
+		if r := is.tx.Suspensions.RejectIfSuspended(i.Process); r != nil {
+			return nil, r
+		}
+	}
+	return is.forCommandDuringSuspension(key)
+}
+
+// forCommandDuringSuspension is like ForCommand, but accepts a suspended instance.
+func (is *Instances) forCommandDuringSuspension(key int64) (*Node, *Rejection) {
 	if i := is.Get(key); i != nil && !is.tx.Scheduler.isStopped(i.Root) {
 		if s := is.tx.Scheduler.ActiveMigration(i.Root); s != nil {
 			return nil, Reject(InvalidState,
@@ -166,7 +180,7 @@ func (is *Instances) ForCommand(key int64) (*Node, *Rejection) {
 }
 
 // forCommandDuringMigration is like ForCommand, for commands that are safe during a migration because they change only
-// the element instance and queue all further steps.
+// the element instance and queue all further steps. It does not check for suspension.
 func (is *Instances) forCommandDuringMigration(key int64) (*Node, *Rejection) {
 	i := is.Get(key)
 	if i == nil {

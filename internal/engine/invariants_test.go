@@ -31,6 +31,8 @@ type stateSnapshot struct {
 	due         map[state.Due]bool
 	waits       map[int64]bool // instances subscribed to their own event
 	stopped     map[int64]bool // root process instances
+	suspended   map[int64]bool // process instances
+	deferred    map[int64]bool // element instances with a deferred or queued step
 }
 
 func takeSnapshot(p *testPartition) *stateSnapshot {
@@ -49,6 +51,8 @@ func takeSnapshot(p *testPartition) *stateSnapshot {
 		activatable: map[int64]bool{},
 		due:         map[state.Due]bool{},
 		waits:       map[int64]bool{},
+		suspended:   map[int64]bool{},
+		deferred:    map[int64]bool{},
 		stopped:     map[int64]bool{},
 	}
 	p.state().EachDue(-1<<63, func(d state.Due) bool { s.due[d] = true; return true })
@@ -83,8 +87,10 @@ func takeSnapshot(p *testPartition) *stateSnapshot {
 			s.resting[e.Number(0)] += v.Tokens
 			at := joinID{e.Number(0), int32(e.Number(1))}
 			s.joins[at] = append(s.joins[at], int32(e.Number(2)))
+		case *state.Suspension:
+			s.suspended[e.Number(0)] = v.IsSuspended
 		case *state.Blob:
-			if e.Table == "queue" {
+			if e.Table == "queue" || e.Table == "deferred-step" {
 				s.countQueuedTokens(v.Data)
 			}
 		}
@@ -101,6 +107,7 @@ func takeSnapshot(p *testPartition) *stateSnapshot {
 // countQueuedTokens counts the tokens in a row of queued steps.
 func (s *stateSnapshot) countQueuedTokens(data []byte) {
 	for _, step := range engine.DecodeSteps(data) {
+		s.deferred[step.Key] = true
 		if step.Op == engine.OpActivate || step.Op == engine.OpTakeFlow {
 			s.tokens[step.Key]++
 		}
@@ -212,7 +219,9 @@ func (s *stateSnapshot) checkOwners(report func(string, ...any)) {
 func (s *stateSnapshot) checkDue(report func(string, ...any)) {
 	expected := map[state.Due]bool{}
 	for key, j := range s.jobs {
-		if on := !j.Withheld && !j.Activated; on != s.activatable[key] {
+		_, hasSuspension := s.suspended[j.ProcessInstance]
+		isDeferred := hasSuspension && s.deferred[j.ElementInstance] && !s.activatable[key]
+		if on := !j.Withheld && !j.Activated && !isDeferred; on != s.activatable[key] {
 			report("job %d of %s in state %s (activated: %t) is activatable: %t",
 				key, j.ElementID, j.State, j.Activated, s.activatable[key])
 		}
@@ -264,6 +273,9 @@ func (tc *testCluster) checkIdleInvariants() {
 		}
 		for _, sub := range s.subs {
 			m := messageSubs[sub.Key]
+			if i := s.instances[sub.Instance]; s.suspended[i.Process] && !s.stopped[i.Root] {
+				continue // the other side is reported below if it exists
+			}
 			if m == nil && s.stopped[s.instances[sub.Instance].Root] { // a rejected delivery has deleted the other side
 				continue
 			}
@@ -278,10 +290,12 @@ func (tc *testCluster) checkIdleInvariants() {
 		}
 		tx := p.engine.Begin(p.state(), tc.now)
 		for key, i := range s.instances {
-			if n := tx.Instances.Node(key); !s.stopped[i.Root] && !s.isInWaitState(n) && !tc.isUnusedAdHoc(n) {
+			if n := tx.Instances.Node(key); !s.stopped[i.Root] && !s.isInWaitState(n) && !s.awaitsResumption(i) &&
+				!tc.isUnusedAdHoc(n) {
 				report("%s (%d) is stuck in stage %s (%d)", n.Element.ID, key, i.Stage, i.Stage)
 			}
 		}
+		s.checkSuspensions(report)
 		s.checkJoins(tx, report)
 		tc.checkReadModel(s, report)
 	}
@@ -290,6 +304,30 @@ func (tc *testCluster) checkIdleInvariants() {
 			key, m.Name))
 	}
 	tc.checkReadModelActive(all)
+}
+
+// awaitsResumption reports whether i is in a suspended process instance, or in one called by it.
+func (s *stateSnapshot) awaitsResumption(i *state.Instance) bool {
+	for p := s.processes[i.Process]; p != nil; p = s.processes[p.Parent] {
+		if s.suspended[p.Key] {
+			return true
+		}
+	}
+	return false
+}
+
+// checkSuspensions checks that an idle partition has finished all suspensions and resumptions.
+func (s *stateSnapshot) checkSuspensions(report func(string, ...any)) {
+	for key, j := range s.jobs {
+		if s.suspended[j.ProcessInstance] && s.activatable[key] && !s.stopped[j.RootInstance] {
+			report("job %d of a suspended instance is activatable", key)
+		}
+	}
+	for key, isSuspended := range s.suspended {
+		if i := s.instances[key]; i != nil && !isSuspended && !s.stopped[i.Root] {
+			report("the resumption of process instance %d is stuck", key)
+		}
+	}
 }
 
 // isUnusedAdHoc reports whether n is an ad-hoc sub-process that waits for its first activation.
@@ -324,7 +362,8 @@ func (tc *testCluster) checkReadModel(s *stateSnapshot, report func(string, ...a
 	for key, i := range s.instances {
 		if i.Scope == 0 {
 			r, ok := tc.readModel[entityID{record.KindProcessInstance, key}].(*record.ProcessInstance)
-			if !ok || r.State != engine.StateActive || r.HasIncident != (i.Incidents > 0) {
+			want := map[bool]string{false: engine.StateActive, true: engine.StateSuspended}[s.suspended[key]]
+			if !ok || r.State != want || (r.SuspendedAt != 0) != s.suspended[key] || r.HasIncident != (i.Incidents > 0) {
 				report("process instance %d is shown as %+v", key, r)
 			}
 			continue
@@ -361,7 +400,7 @@ func (tc *testCluster) checkReadModelActive(all []*stateSnapshot) {
 		open, s := false, all[engine.PartitionOf(id.key)-1]
 		switch r := r.(type) {
 		case *record.ProcessInstance:
-			open = r.State == engine.StateActive && s.instances[id.key] == nil
+			open = r.EndedAt == 0 && s.instances[id.key] == nil
 		case *record.ElementInstance:
 			open = r.State == engine.StateActive && s.instances[id.key] == nil
 		case *record.Incident:
@@ -374,7 +413,7 @@ func (tc *testCluster) checkReadModelActive(all []*stateSnapshot) {
 			if r.ElementInstance != 0 {
 				live := false
 				for _, sub := range s.subs {
-					live = live || sub.Key == id.key
+					live = live || sub.Key == id.key && sub.State != "DELETED"
 				}
 				open = live && r.State == "DELETED" || !live && r.State == "CREATED"
 			}

@@ -106,6 +106,9 @@ func (js *Jobs) create(n *Node, j *record.Job) {
 
 // makeActivatable adds j to the index from which workers activate jobs.
 func (js *Jobs) makeActivatable(j *record.Job) {
+	if js.tx.Suspensions.deferJob(j) {
+		return
+	}
 	js.tx.State.AddActivatable(j)
 	q := state.QueueOf(j)
 	if ranges, ok := js.tx.engine.jobRanges[q]; ok {
@@ -168,6 +171,9 @@ func (js *Jobs) forCommand(key int64, leaseToken, verb string) (*Node, *record.J
 		return nil, nil, Reject(NotFound,
 			"Job %d cannot be %s: no such job is open. It does not exist, or was finished or canceled.", key, verb)
 	}
+	if r := js.tx.Suspensions.RejectIfSuspended(j.ProcessInstance); r != nil {
+		return nil, nil, r
+	}
 	if j.Withheld {
 		return nil, nil, Reject(InvalidState,
 			"Job %d cannot be %s: it is in state '%s'. Expected a job that is activatable or activated.", key, verb, j.State)
@@ -183,7 +189,7 @@ func (js *Jobs) forCommand(key int64, leaseToken, verb string) (*Node, *record.J
 	if r != nil {
 		return nil, nil, r
 	}
-	if n == nil || j.JobKind != kindTaskJob &&
+	if n == nil || j.JobKind != kindTaskJob && j.ListenerEvent != eventCancel &&
 		(n.Instance.Stage == state.Terminate || js.tx.Instances.isTerminationPending(n.Instance)) {
 		return nil, nil, Reject(NotFound, "Job %d cannot be %s: its element instance %d has ended.",
 			key, verb, j.ElementInstance)

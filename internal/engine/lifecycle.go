@@ -195,10 +195,14 @@ func (n *Node) terminationFlag() int32 {
 // terminate starts terminating an element instance in any stage, children first. A forced termination also applies to
 // an instance that is already waiting for canceling listeners.
 func (lc *Lifecycle) terminate(n *Node) {
-	if n.Instance.Stage == state.Terminate && !n.Instance.Forced {
+	if n.Instance.Stage == state.Terminate && !n.Instance.Forced || runsCancelListeners(n.Instance) {
 		return
 	}
 	lc.enterStage(n, state.Terminate)
+	if n.Instance.Scope == 0 {
+		n.Instance.Listener = 0
+		lc.tx.Suspensions.lift(n)
+	}
 	if n.Instance.Draining { // cancel the pending start of an interrupting event sub-process
 		n.Instance.Draining, n.Instance.Triggered, n.Instance.Payload = false, 0, nil
 	}
@@ -217,8 +221,17 @@ func (lc *Lifecycle) terminate(n *Node) {
 }
 
 // finishTermination removes a terminating instance that has no children left, and activates the boundary event that
-// interrupted it, if any.
+// interrupted it, if any. A process instance first runs its cancel listeners.
 func (lc *Lifecycle) finishTermination(n *Node) {
+	if n.Element.Scope == nil {
+		waits, f := startNextListener(lc.tx, n)
+		if f != nil {
+			lc.tx.Incidents.Raise(n, f)
+		}
+		if waits || f != nil {
+			return
+		}
+	}
 	lc.remove(n, stateTerminated)
 	if n.Element.Scope == nil {
 		onProcessEnded(lc.tx, n, stateTerminated)

@@ -19,8 +19,9 @@ type matrixRun struct {
 	instance int64
 	probed   object
 
-	beforeEachTask func()          // optional; called whenever the instance waits
-	beforeEachJob  func(key int64) // optional; called before a job is completed
+	beforeEachTask   func()          // optional; called whenever the instance waits
+	beforeEachJob    func(key int64) // optional; called before a job is completed
+	afterEachCommand func()          // optional; called before the queued steps of a command run
 }
 
 func newMatrixRun(t *testing.T, c matrixCase) *matrixRun {
@@ -49,6 +50,9 @@ func (r *matrixRun) deployVersion(comment string) *deployment.Deployed {
 func (r *matrixRun) execute(cmd engine.Command) any {
 	r.t.Helper()
 	request := r.send(1, cmd)[0]
+	if r.afterEachCommand != nil {
+		r.afterEachCommand()
+	}
 	if err := r.runUntilIdle(); err != nil {
 		r.t.Fatal(err)
 	}

@@ -74,12 +74,17 @@ func joinFlowIDs(flows []*bpmn.Flow) string {
 }
 
 func (rs *Records) emitProcessInstance(n *Node, p *state.Process, st string, ended int64) {
+	suspendedAt := int64(0)
+	if s := rs.tx.Suspensions.get(p.Key); s != nil && s.IsSuspended {
+		st, suspendedAt = StateSuspended, s.Since
+	}
 	rs.tx.Emit(&record.ProcessInstance{
 		Key:           n.Instance.Key,
 		Definition:    definitionOf(n.Model),
 		State:         st,
 		StartedAt:     n.Instance.StartedAt,
 		EndedAt:       ended,
+		SuspendedAt:   suspendedAt,
 		ParentKey:     p.Parent,
 		ParentElement: p.ParentElement,
 		RootKey:       n.Instance.Root,

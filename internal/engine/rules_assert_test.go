@@ -38,7 +38,7 @@ func (s *scenario) evaluateAssertion(kind, argument, output string) (got string,
 		slices.Sort(items)
 		got = cmp.Or(strings.Join(items, " "), "none")
 		return got, got == strings.Join(slices.Sorted(strings.FieldsSeq(argument)), " ")
-	case "completed", "terminated":
+	case "completed", "terminated", "suspended":
 		for _, label := range strings.Split(argument, " ") {
 			if got = s.lifecycleState(s.keys[label]); got != strings.ToUpper(kind) {
 				return label + " " + got, false

@@ -208,6 +208,12 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 	case "cancel":
 		key, p := s.key("", a.subject)
 		return p, &engine.CancelInstance{Key: key}, nil
+	case "suspend":
+		key, p := s.key("", a.subject)
+		return p, &engine.SuspendInstance{Key: key}, nil
+	case "resume":
+		key, p := s.key("", a.subject)
+		return p, &engine.ResumeInstance{Key: key}, nil
 	case "set":
 		key, p := s.key("", a.subject)
 		return p, &engine.SetVariables{Scope: key, Variables: a.input, Local: a.has("local")}, nil

@@ -270,6 +270,7 @@ func (s *scenario) logRecord(r record.Record) {
 
 var lifecycleVerbs = map[string]string{
 	engine.StateActive:     "activated",
+	engine.StateSuspended:  "suspended",
 	engine.StateCompleted:  "completed",
 	engine.StateTerminated: "terminated",
 }

@@ -57,7 +57,9 @@ func deliverSignal(tx *Tx, r *signalProgress) {
 			continue
 		}
 		if i := tx.Instances.Get(s.Instance); i != nil {
-			tx.Scheduler.scheduleEvent(i, Step{Op: OpEvent, Key: s.Instance, Element: s.Element, Data: r.Variables})
+			if !tx.Suspensions.IsSuspended(i.Process) {
+				tx.Scheduler.scheduleEvent(i, Step{Op: OpEvent, Key: s.Instance, Element: s.Element, Data: r.Variables})
+			}
 			continue
 		}
 		if model := tx.Definitions.ReadableModel(s.Definition); model != nil && s.Instance == 0 {

@@ -21,7 +21,7 @@ func randomModels(r *rand.Rand) (text string, processes []string) {
 	m := &modelGenerator{r: r}
 	for i := 0; i < 1+r.IntN(3); i++ {
 		name := fmt.Sprintf("c%d", i)
-		m.lines = append(m.lines, "process "+name)
+		m.lines = append(m.lines, "process "+name+m.pick("", "", "", " on.cancel=work0,work1"))
 		m.eventSubprocesses()
 		m.sequence(m.starts(name), "end "+m.id("end"))
 		m.calls = i + 1

@@ -48,7 +48,7 @@ func (s *simulation) operatorCommand() engine.Command {
 func (s *simulation) batchOperation() engine.Command {
 	c := &batchop.Create{
 		Type: []string{record.BatchCancel, record.BatchResolve, record.BatchMigrate, record.BatchModify,
-			record.BatchDelete}[s.r.IntN(5)],
+			record.BatchDelete, record.BatchSuspend, record.BatchResume}[s.r.IntN(7)],
 	}
 	add := &batchop.AddItems{}
 	for _, p := range s.cluster.partitions {
@@ -98,6 +98,14 @@ func (s *simulation) batchOperation() engine.Command {
 	return add
 }
 
+// suspendOrResume returns a command that suspends or resumes a random process instance.
+func (s *simulation) suspendOrResume(snap *stateSnapshot) engine.Command {
+	if len(snap.suspended) > 0 && s.r.IntN(2) == 0 {
+		return &engine.ResumeInstance{Key: anyKey(s.r, snap.suspended)}
+	}
+	return &engine.SuspendInstance{Key: anyKey(s.r, snap.processes)}
+}
+
 // taskCommand returns a random command for a user task.
 func (s *simulation) taskCommand(key int64) engine.Command {
 	switch s.r.IntN(6) {
@@ -116,7 +124,7 @@ func (s *simulation) taskCommand(key int64) engine.Command {
 func (s *simulation) endedInstances(partition int32) (keys []int64) {
 	for _, id := range s.cluster.order {
 		i, ok := s.cluster.readModel[id].(*record.ProcessInstance)
-		if ok && engine.PartitionOf(i.Key) == partition && i.State != engine.StateActive && s.r.IntN(3) == 0 {
+		if ok && engine.PartitionOf(i.Key) == partition && i.EndedAt != 0 && s.r.IntN(3) == 0 {
 			keys = append(keys, i.Key)
 		}
 	}

@@ -257,6 +257,9 @@ func (s *simulation) vars() []byte {
 
 // command returns a random command and its partition. It usually targets an existing entity.
 func (s *simulation) command(partition int32, snap *stateSnapshot) (int32, engine.Command) {
+	if s.seed%2 == 0 && s.r.IntN(6) == 0 {
+		return partition, s.suspendOrResume(snap)
+	}
 	kind := s.r.IntN(9)
 	if s.isOperatorHeavy && s.r.IntN(2) == 0 {
 		kind = 8
@@ -454,6 +457,11 @@ func (s *simulation) finish() {
 	for round := 0; round < 8 && len(s.cluster.activeRoots()) > 0 && len(s.cluster.violations) == 0; round++ {
 		for _, p := range s.cluster.partitions {
 			snap := takeSnapshot(p)
+			for _, key := range sortedKeys(snap.suspended) {
+				if key%4 != 0 { // the others are canceled while suspended
+					s.send(p.number, &engine.ResumeInstance{Key: key})
+				}
+			}
 			for _, key := range sortedKeys(snap.jobs) {
 				s.send(p.number, &engine.CompleteJob{Key: key, Variables: []byte(`{"again":false,"v":2,"k":"k1"}`)})
 			}

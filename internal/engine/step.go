@@ -26,6 +26,11 @@ const (
 	opTerminateExisting Op = 17 // like opTerminateChildren, but spare children created after its first step
 	OpModify            Op = 18 // continue a bulk modification of the process instance Key
 	OpMigrate           Op = 19 // continue the migration of the process instance Key
+	opSuspendScope      Op = 20 // apply a suspension to the scope Key and its children with keys above At
+	opReleaseDeferred   Op = 21 // schedule deferred steps of the resumed process instance Key; At counts repetitions
+	opRestoreJob        Op = 22 // make the job of the element instance Key activatable after a suspension
+	opReopenMessage     Op = 23 // reopen the subscription of Key to the message event Element after a suspension
+	opFinishTermination Op = 24 // continue terminating the element instance Key, which has no children left
 )
 
 // Step is one short transition of the state machine and the unit of scheduling. Op defines the meaning of the fields.

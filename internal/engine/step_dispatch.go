@@ -2,12 +2,15 @@ package engine
 
 import "github.com/tutti-io/tutti/internal/engine/state"
 
-// runStep runs s unless its root process instance is stopped or terminating. It checks this before loading the model,
-// which may be the cause of the stop.
+// runStep runs s unless its root process instance is stopped or terminating, or its own is suspended. It checks this
+// before loading the model, which may be the cause of the stop.
 func (sc *Scheduler) runStep(s Step) {
 	sc.currentOwner, sc.hops, sc.tx.Expressions.budget = s.Root, s.Hops, nil
 	if s.Root > 0 && sc.isStopped(s.Root) {
 		sc.divertStoppedStep(s)
+		return
+	}
+	if sc.tx.meta.Suspensions > 0 && sc.tx.Suspensions.deferStep(s) {
 		return
 	}
 	ending := false
@@ -31,7 +34,7 @@ func (sc *Scheduler) runStep(s Step) {
 // runsDuringTermination reports whether a step still runs while its root process instance is terminating.
 func (o Op) runsDuringTermination() bool {
 	return o == OpTerminate || o == opTerminateChildren || o == opMessage || o == opDropItems || o == OpTask ||
-		o == OpMigrate
+		o == OpMigrate || o == opReleaseDeferred || o == opRestoreJob || o == opFinishTermination
 }
 
 // discardStep drops a step of a terminating root process instance and releases the token or items that it holds.
@@ -68,6 +71,9 @@ func dispatchStep(tx *Tx, s Step) {
 	case OpMigrate:
 		tx.engine.extensions.ContinueMigration(tx, s)
 		return
+	case opReleaseDeferred:
+		tx.Suspensions.releaseDeferred(s)
+		return
 	case opDropItems:
 		if tx.State.Loops.DropItems(s.Key, MaxChunk) {
 			tx.Schedule(s.Root, s)
@@ -94,6 +100,14 @@ func dispatchStep(tx *Tx, s Step) {
 			n.Instance.Forced = true
 		}
 		tx.Lifecycle.terminate(n)
+	case opFinishTermination:
+		tx.Lifecycle.finishTermination(n)
+	case opSuspendScope:
+		tx.Suspensions.suspendScope(n, s.At)
+	case opRestoreJob:
+		tx.Suspensions.restoreJob(n)
+	case opReopenMessage:
+		tx.Suspensions.reopenSubscription(n, s.Element)
 	case OpEvent:
 		tx.Subscriptions.trigger(n, s.Element, s.Data)
 	case OpTask:

@@ -19,6 +19,7 @@ type Tx struct {
 	Variables     Variables
 	Expressions   Expressions
 	Subscriptions Subscriptions
+	Suspensions   Suspensions
 	Jobs          Jobs
 	UserTasks     UserTasks
 	Incidents     Incidents
@@ -48,6 +49,7 @@ func (e *Engine) Begin(st *state.Tx, now int64) *Tx {
 	tx.Variables.tx = tx
 	tx.Expressions.tx = tx
 	tx.Subscriptions.tx = tx
+	tx.Suspensions.tx = tx
 	tx.UserTasks.tx = tx
 	tx.Incidents.tx = tx
 	tx.Globals.tx = tx

@@ -13,12 +13,15 @@ import (
 var Actions = parseActions(`
 CREATE PROCESS_INSTANCE: createProcessInstance
 CANCEL PROCESS_INSTANCE: cancelProcessInstance
+SUSPEND PROCESS_INSTANCE: suspendProcessInstance
+RESUME PROCESS_INSTANCE: resumeProcessInstance
 MODIFY PROCESS_INSTANCE: modifyProcessInstance
 MIGRATE PROCESS_INSTANCE: migrateProcessInstance
 DELETE PROCESS_INSTANCE: deleteProcessInstance
 CREATE VARIABLE: createElementInstanceVariables
 RESOLVE INCIDENT: resolveIncident
 CREATE BATCH: resolveProcessInstanceIncidents deleteDecisionInstancesBatchOperation resolveIncidentsBatchOperation
+CREATE BATCH: suspendProcessInstancesBatchOperation resumeProcessInstancesBatchOperation
 CREATE BATCH: cancelProcessInstancesBatchOperation migrateProcessInstancesBatchOperation
 CREATE BATCH: modifyProcessInstancesBatchOperation deleteProcessInstancesBatchOperation
 SUSPEND BATCH: suspendBatchOperation

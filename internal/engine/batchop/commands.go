@@ -14,6 +14,8 @@ import (
 // CreateOperations maps a type to the API operation that creates such a batch operation.
 var CreateOperations = map[string]string{
 	record.BatchCancel:          "cancelProcessInstancesBatchOperation",
+	record.BatchSuspend:         "suspendProcessInstancesBatchOperation",
+	record.BatchResume:          "resumeProcessInstancesBatchOperation",
 	record.BatchResolve:         "resolveIncidentsBatchOperation",
 	record.BatchMigrate:         "migrateProcessInstancesBatchOperation",
 	record.BatchModify:          "modifyProcessInstancesBatchOperation",
@@ -24,6 +26,8 @@ var CreateOperations = map[string]string{
 // itemOperations maps a type to the equivalent single-item API operation, which the caller must be allowed to use.
 var itemOperations = map[string]string{
 	record.BatchCancel:          "cancelProcessInstance",
+	record.BatchSuspend:         "suspendProcessInstance",
+	record.BatchResume:          "resumeProcessInstance",
 	record.BatchResolve:         "resolveIncident",
 	record.BatchMigrate:         "migrateProcessInstance",
 	record.BatchModify:          "modifyProcessInstance",

@@ -164,6 +164,10 @@ func (m *ItemRequest) prepareCommand(tx *engine.Tx) engine.Command {
 			}
 		}
 		return &engine.ResolveIncident{Key: m.Item}
+	case record.BatchSuspend:
+		return &engine.SuspendInstance{Key: m.Item}
+	case record.BatchResume:
+		return &engine.ResumeInstance{Key: m.Item}
 	case record.BatchMigrate:
 		return &migration.MigrateInstance{Key: m.Item, Target: plan.Target, Mapping: plan.Mappings}
 	case record.BatchModify:

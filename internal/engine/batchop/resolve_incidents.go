@@ -29,6 +29,9 @@ func (c *ResolveInstanceIncidents) Execute(tx *engine.Tx, call engine.Call) (any
 	if inst := tx.Instances.Get(c.ProcessInstance); inst == nil || inst.Scope != 0 {
 		return nil, engine.Reject(engine.NotFound, "No process instance with key %d is active.", c.ProcessInstance)
 	}
+	if r := tx.Suspensions.RejectIfSuspended(c.ProcessInstance); r != nil {
+		return nil, r
+	}
 	out, last := &IncidentsResolved{}, int64(0)
 	o := &out.Operation
 	if c.Previous != nil {

@@ -34,6 +34,10 @@ func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
 		return audit.IncidentEntry(tx, c.Key)
 	case *engine.CancelInstance:
 		return audit.InstanceEntry(tx, c.Key)
+	case *engine.SuspendInstance:
+		return audit.InstanceEntry(tx, c.Key)
+	case *engine.ResumeInstance:
+		return audit.InstanceEntry(tx, c.Key)
 	case *modification.ModifyInstance:
 		return audit.InstanceEntry(tx, c.Key)
 	case *migration.MigrateInstance:

@@ -87,6 +87,12 @@ var table = indexByType(
 	command(func(c *engine.CancelInstance) Traits {
 		return Traits{Operation: "cancelProcessInstance", Route: byKey(c.Key)}
 	}, func(tx *engine.Tx, c *engine.CancelInstance) []identity.Subject { return instanceSubject(tx, c.Key) }),
+	command(func(c *engine.SuspendInstance) Traits {
+		return Traits{Operation: "suspendProcessInstance", Route: byKey(c.Key)}
+	}, func(tx *engine.Tx, c *engine.SuspendInstance) []identity.Subject { return instanceSubject(tx, c.Key) }),
+	command(func(c *engine.ResumeInstance) Traits {
+		return Traits{Operation: "resumeProcessInstance", Route: byKey(c.Key)}
+	}, func(tx *engine.Tx, c *engine.ResumeInstance) []identity.Subject { return instanceSubject(tx, c.Key) }),
 	command(func(c *engine.SetVariables) Traits {
 		return Traits{Operation: "createElementInstanceVariables", Route: byKey(c.Scope)}
 	}, func(tx *engine.Tx, c *engine.SetVariables) []identity.Subject { return instanceSubject(tx, c.Scope) }),

@@ -59,6 +59,10 @@ func (c *MigrateInstance) Execute(tx *engine.Tx, call engine.Call) (any, *engine
 	if len(c.Mapping) == 0 {
 		return nil, RejectEmptyPlan()
 	}
+	if tx.Suspensions.IsResuming(c.Key) && tx.Instances.Get(c.Key) != nil { // deferred steps are not migrated
+		return nil, engine.Reject(engine.InvalidState,
+			"Process instance %d cannot be migrated now: it is still being resumed. Try again later.", c.Key)
+	}
 	n, r := tx.Instances.ForCommand(c.Key)
 	if r != nil {
 		return nil, r

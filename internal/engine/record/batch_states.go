@@ -15,6 +15,8 @@ const (
 // Types of batch operations as the API names them.
 const (
 	BatchCancel          = "CANCEL_PROCESS_INSTANCE"
+	BatchSuspend         = "SUSPEND_PROCESS_INSTANCE"
+	BatchResume          = "RESUME_PROCESS_INSTANCE"
 	BatchResolve         = "RESOLVE_INCIDENT"
 	BatchMigrate         = "MIGRATE_PROCESS_INSTANCE"
 	BatchModify          = "MODIFY_PROCESS_INSTANCE"

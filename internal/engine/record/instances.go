@@ -23,7 +23,7 @@ func (d *Definition) fields(c *codec.Codec) {
 type ProcessInstance struct {
 	Key           int64
 	Definition    Definition
-	State         string // ACTIVE, COMPLETED or TERMINATED
+	State         string // ACTIVE, SUSPENDED, COMPLETED or TERMINATED
 	StartedAt     int64
 	EndedAt       int64
 	ParentKey     int64 // process instance whose call activity started this one
@@ -33,6 +33,7 @@ type ProcessInstance struct {
 	TenantID      string
 	BusinessID    string
 	Tags          []string
+	SuspendedAt   int64 // 0 unless it is suspended
 }
 
 // Kind implements Record.
@@ -55,6 +56,7 @@ func (r *ProcessInstance) Fields(c *codec.Codec) {
 	c.String(&r.TenantID)
 	c.String(&r.BusinessID)
 	c.Strings(&r.Tags)
+	c.Int64(&r.SuspendedAt)
 }
 
 // ElementInstance is one activation of an element inside a process instance (the process itself has none).

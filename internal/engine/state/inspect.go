@@ -64,6 +64,8 @@ var tableNames = map[table]string{
 	tableInbox:                "inbox",
 	tableDistribution:         "distribution",
 	tableQueue:                "queue",
+	tableSuspension:           "suspension",
+	tableDeferredStep:         "deferred-step",
 	tableTicket:               "ticket",
 	tableStopped:              "stopped",
 	tableDeadLetter:           "dead-letter",
@@ -156,7 +158,9 @@ func newEntity(t table, key []byte) codec.Fields {
 		return new(Blob)
 	case tableLoopItem:
 		return new(loopItems)
-	case tableDeadLetter, tableLoopResult, tableBatchSearch:
+	case tableSuspension:
+		return new(Suspension)
+	case tableDeferredStep, tableDeadLetter, tableLoopResult, tableBatchSearch:
 		return new(Blob)
 	case tableOutbox:
 		if lastKey(key) != 0 {

@@ -16,6 +16,7 @@ type Meta struct {
 	WaitingQueues int64 // number of step queues that hold a ticket
 	Stopped       int64 // number of stopped root process instances
 	DeadLetters   int64 // number of dead letters, which is also the id of the last
+	Suspensions   int64 // number of Suspension rows
 }
 
 // Fields implements codec.Fields.
@@ -28,6 +29,7 @@ func (m *Meta) Fields(c *codec.Codec) {
 	c.Int64(&m.WaitingQueues)
 	c.Int64(&m.Stopped)
 	c.Int64(&m.DeadLetters)
+	c.Int64(&m.Suspensions)
 }
 
 // Meta returns the partition's counters and clock.

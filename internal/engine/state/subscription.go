@@ -140,7 +140,7 @@ type ProcessSub struct {
 	CorrelationKey string
 	Partition      int32 // partition of the MessageSub
 	Interrupting   bool
-	State          string // CREATED or CORRELATED
+	State          string // CREATED or CORRELATED; DELETED while a suspension has closed it
 	UpdatedAt      int64
 }
 

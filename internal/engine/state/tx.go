@@ -76,6 +76,8 @@ const (
 	tableVersionCounter       table = 41
 	tableClusterVariable      table = 42
 	tableIdentity             table = 43
+	tableSuspension           table = 44
+	tableDeferredStep         table = 45
 	tableTicket               table = 50
 	tableDeadLetter           table = 51
 	tableLoopItem             table = 52
@@ -102,6 +104,7 @@ type Tx struct {
 	Outbox          Outbox
 	Queues          Queues
 	Subscriptions   Subscriptions
+	Suspensions     Suspensions
 
 	kv        KV
 	partition uint16
@@ -121,6 +124,7 @@ func NewTx(kv KV, partition int32) *Tx {
 	tx.Outbox.tx = tx
 	tx.Queues.tx = tx
 	tx.Subscriptions.tx = tx
+	tx.Suspensions.tx = tx
 	return tx
 }
 

@@ -1,0 +1,169 @@
+package engine
+
+import (
+	"slices"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+)
+
+// Everything that a suspended process instance must do on resumption is stored as a deferred step, ordered by
+// state.ResumePhase. The root's queue cannot hold these steps, because other instances of the root keep running.
+
+const (
+	maxReleasedSteps = 4096 // deferred steps that one opReleaseDeferred schedules
+	maxInspectedRows = 4    // rows of queued steps that it reads to decide whether to yield
+	// maxOrderedReleases bounds how often a resumption yields to the steps that follow from those that it has released.
+	// Without it, an endless loop would keep the timers, messages and jobs of its instance deferred.
+	maxOrderedReleases = 1000
+)
+
+func (su *Suspensions) store(id state.DeferredID, s Step) {
+	if s.Payload != nil {
+		s.Data = encodePayload(s.Payload)
+	}
+	su.tx.State.Suspensions.PutStep(id, EncodeSteps([]Step{s}))
+}
+
+// deferStep stores s if it must wait for the resumption of its process instance, and reports whether it did.
+func (su *Suspensions) deferStep(s Step) bool {
+	process := su.processAdvancedBy(&s)
+	if suspension := su.get(process); suspension == nil || !suspension.DefersSteps {
+		return false
+	}
+	if s.Op == OpTimer {
+		t := PayloadOf[state.Timer](&s)
+		su.store(state.DeferredID{Process: process, Phase: state.ResumeTimers, DueAt: t.DueAt, Key: t.Key}, s)
+	} else {
+		su.store(state.DeferredID{Process: process, Phase: state.ResumeSteps, Key: su.tx.NewKey()}, s)
+	}
+	return true
+}
+
+// processAdvancedBy returns the process instance whose suspension defers s, or 0.
+func (su *Suspensions) processAdvancedBy(s *Step) int64 {
+	switch s.Op {
+	case opMessage, opSignal, OpBatchOperation, OpMigrate, opDropItems, opSuspendScope, opReleaseDeferred:
+		return 0
+	case OpCondition:
+		if s.Key == 0 {
+			return PayloadOf[changeSet](s).Process
+		}
+	}
+	i := su.tx.Instances.Get(s.Key)
+	if i == nil {
+		return 0
+	}
+	if s.Op == OpTerminate && i.Scope == 0 {
+		caller := su.tx.Instances.Get(su.tx.Instances.Process(i.Key).ParentElement)
+		if caller != nil && caller.Stage == state.Terminate {
+			return 0 // termination by the parent lifts the suspension
+		}
+	}
+	return i.Process
+}
+
+// deferChanges merges variable changes into the earlier ones of a suspended process instance, so that each affected
+// conditional event is evaluated once.
+func (su *Suspensions) deferChanges(changes *changeSet) {
+	id := state.DeferredID{Process: changes.Process, Phase: state.ResumeConditions}
+	if stored := su.tx.State.Suspensions.Step(id); stored != nil {
+		earlier := PayloadOf[changeSet](&DecodeSteps(stored)[0]).List
+		isRepeated := func(c variableChange) bool { return slices.Contains(changes.List, c) }
+		changes.List = append(slices.DeleteFunc(earlier, isRepeated), changes.List...)
+	}
+	su.store(id, Step{Op: OpCondition, Payload: changes})
+}
+
+// deferJob withdraws j from the activatable jobs if its process instance is suspended, and reports whether it did.
+func (su *Suspensions) deferJob(j *record.Job) bool {
+	if !su.IsSuspended(j.ProcessInstance) {
+		return false
+	}
+	su.tx.State.RemoveActivatable(j)
+	su.store(state.DeferredID{Process: j.ProcessInstance, Phase: state.ResumeJobs, Key: j.Key},
+		Step{Op: opRestoreJob, Key: j.ElementInstance})
+	return true
+}
+
+// restoreJob reverses deferJob.
+func (su *Suspensions) restoreJob(n *Node) {
+	if j := su.tx.State.Job(n.Instance.Job); j != nil && !j.Activated && !j.Withheld {
+		su.tx.Jobs.makeActivatable(j)
+	}
+}
+
+// deferSubscription closes s on the message's partition if its process instance is suspended. It reports whether s
+// waits to be reopened.
+func (su *Suspensions) deferSubscription(n *Node, s *state.ProcessSub) bool {
+	if s.State != StateDeleted && su.IsSuspended(n.Instance.Process) {
+		su.tx.Subscriptions.closeMessage(s)
+		s.State, s.UpdatedAt = StateDeleted, su.tx.now
+		su.tx.State.Subscriptions.PutProcessSub(s)
+		su.store(state.DeferredID{Process: n.Instance.Process, Phase: state.ResumeMessages, Key: s.Key},
+			Step{Op: opReopenMessage, Key: s.Instance, Element: s.Element})
+	}
+	return s.State == StateDeleted
+}
+
+// reopenSubscription reverses deferSubscription. The subscription gets a new key, so that inter-partition messages that
+// are still in flight for the old one cannot affect it.
+func (su *Suspensions) reopenSubscription(n *Node, element int32) {
+	if s := su.tx.State.Subscriptions.ProcessSub(n.Instance.Key, element); s != nil && s.State == StateDeleted {
+		spec := EventSpec{el: n.Model.Process.Elements[element], name: s.Name, key: s.CorrelationKey}
+		su.tx.Subscriptions.openMessage(n, &spec)
+	}
+}
+
+// releaseDeferred schedules the next deferred steps of a resumed process instance, which may have ended since, and then
+// s again. Each phase and each timer starts after the steps that follow from the previous one.
+func (su *Suspensions) releaseDeferred(s Step) {
+	if !su.IsResuming(s.Key) {
+		return
+	}
+	su.tx.Scheduler.hops = 0 // a suspension is a wait state
+	isOrdered := s.At < maxOrderedReleases
+	switch {
+	case su.get(s.Key).DefersSteps:
+		su.put(s.Key, state.Suspension{})
+		su.releaseChunk(s, isOrdered)
+	case isOrdered && su.hasOtherSteps(s.Root):
+	case !su.releaseChunk(s, isOrdered):
+		su.remove(s.Key)
+		return
+	}
+	s.At++
+	su.tx.Schedule(s.Root, s)
+}
+
+// hasOtherSteps reports whether root has steps to run. Resumptions do not count, or they would wait for each other.
+func (su *Suspensions) hasOtherSteps(root int64) bool {
+	sc := &su.tx.Scheduler
+	isOther := func(s Step) bool { return (s.Root == root || s.Root == -root) && s.Op != opReleaseDeferred }
+	queue := sc.queueOf(root)
+	if slices.ContainsFunc(sc.pending[sc.started:], isOther) || slices.ContainsFunc(queue.unflushed, isOther) {
+		return true
+	}
+	for row := queue.header.First; row != 0 && row <= min(queue.header.Last, queue.header.First+maxInspectedRows); row++ {
+		if slices.ContainsFunc(DecodeSteps(su.tx.State.Queues.Steps(root, row)), isOther) {
+			return true
+		}
+	}
+	return false
+}
+
+// releaseChunk schedules deferred steps of the earliest phase that has any, and reports whether there were some.
+func (su *Suspensions) releaseChunk(s Step, isOrdered bool) bool {
+	var phase state.ResumePhase
+	count, bytes := 0, 0
+	su.tx.State.Suspensions.EachStep(s.Key, func(id state.DeferredID, step []byte) bool {
+		if count > 0 && (id.Phase != phase || isOrdered && phase == state.ResumeTimers) {
+			return false
+		}
+		su.tx.State.Suspensions.DeleteStep(id)
+		su.tx.Schedule(s.Root, DecodeSteps(step)[0])
+		phase, count, bytes = id.Phase, count+1, bytes+len(step)
+		return count < maxReleasedSteps && bytes < maxChunkBytes
+	})
+	return count > 0
+}
