@@ -101,6 +101,10 @@ func Continue(tx *engine.Tx, s engine.Step) {
 			s.Key))
 		return
 	}
+	if r := checkTarget(tx, progress.To, root.Model); r != nil && !progress.Moving { // deleted since the last step
+		progress.respond(tx, r)
+		return
+	}
 	m := newPlan(tx, root, tx.Definitions.Model(progress.From), tx.Definitions.Model(progress.To))
 	_ = m.loadMapping(progress.Mapping) // validated by the command
 	for _, key := range progress.Starting {
@@ -115,9 +119,6 @@ func Continue(tx *engine.Tx, s engine.Step) {
 
 // checkNext validates the next chunk. After the last chunk it accepts the migration, which can then no longer fail.
 func (m *plan) checkNext(progress *Progress) *engine.Rejection {
-	if r := checkTarget(m.tx, progress.To, m.from); r != nil {
-		return r
-	}
 	m.problems = progress.Problems
 	next := m.nextChunk(progress)
 	for _, n := range next {
