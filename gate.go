@@ -47,19 +47,6 @@ func (g *requestGate) isClosed() bool {
 	return g.closed
 }
 
-// guard wraps next and responds with 503 once the gate is closed.
-func (g *requestGate) guard(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !g.enter() {
-			writeUnavailable(w, r,
-				"The cluster is shutting down and accepts no new requests; nothing was executed. Try again once it is back.")
-			return
-		}
-		defer g.inFlight.Done()
-		next.ServeHTTP(w, r)
-	})
-}
-
 // drain closes the gate, waits up to drainGracePeriod, calls interrupt to unblock the remaining requests, and waits for
 // them until ctx is done.
 func (g *requestGate) drain(ctx context.Context, interrupt func() error) error {

@@ -10,12 +10,14 @@ import (
 
 // Draining lets admitted requests finish and rejects new ones.
 func TestGateDrainsRequests(t *testing.T) {
-	var g requestGate
+	var c Cluster
 	inside, wake, left := make(chan struct{}), make(chan struct{}), make(chan struct{})
-	h := g.guard(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+	h := http.HandlerFunc(c.serveHTTP)
+	c.serving.Store(&generation{handler: http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		close(inside)
 		<-wake
-	}))
+	})})
+	g := &c.serving.Load().gate
 	serve := func() int {
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, httptest.NewRequest("GET", "/v2/x", nil))

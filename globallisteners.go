@@ -26,9 +26,9 @@ type GlobalListener struct {
 
 // configureListeners applies Options.GlobalListeners. Invalid listeners are logged and skipped, so that they do not
 // prevent startup.
-func (c *Cluster) configureListeners() {
+func (g *generation) configureListeners(o Options) {
 	cmd := &globaltables.ConfigureListeners{}
-	for _, l := range c.options.GlobalListeners {
+	for _, l := range o.GlobalListeners {
 		listener := globaltables.NewGlobalListener(l.ID, l.Type, l.Events)
 		if l.Retries != 0 {
 			listener.Retries = int32(l.Retries)
@@ -36,19 +36,19 @@ func (c *Cluster) configureListeners() {
 		listener.Priority, listener.After = int32(l.Priority), l.After
 		cmd.Listeners = append(cmd.Listeners, listener)
 	}
-	if existing, err := c.inner.GlobalListeners(); err == nil && len(cmd.Listeners) == 0 && !anyConfigured(existing) {
+	if existing, err := g.inner.GlobalListeners(); err == nil && len(cmd.Listeners) == 0 && !anyConfigured(existing) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
-	response, err := c.inner.Execute(ctx, identity.Principal{}, cmd)
+	response, err := g.inner.Execute(ctx, identity.Principal{}, cmd)
 	if err != nil {
-		c.options.Logger.Error("cannot configure the global task listeners; keeping the previous ones", "error", err)
+		o.Logger.Error("cannot configure the global task listeners; keeping the previous ones", "error", err)
 		return
 	}
 	problems, _ := response.([]string)
 	for _, p := range problems {
-		c.options.Logger.Warn("skipping an invalid global task listener", "reason", p)
+		o.Logger.Warn("skipping an invalid global task listener", "reason", p)
 	}
 }
 

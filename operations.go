@@ -15,7 +15,7 @@ type Operation struct {
 
 // Operations returns all operations of the REST API in the order of the OpenAPI contract.
 func (c *Cluster) Operations() []Operation {
-	handlers := c.api.Handlers()
+	handlers := c.latest.Load().api.Handlers()
 	list := make([]Operation, len(contract.Operations))
 	for i := range contract.Operations {
 		o := &contract.Operations[i]

@@ -18,7 +18,7 @@ func (r simulation) WaitIdle(ctx context.Context) (time.Time, error) {
 }
 
 // Size returns the amount of history recorded so far, which determines the simulation's memory use.
-func (r simulation) Size() int64 { return r.inner.Store().BytesFed() }
+func (r simulation) Size() int64 { return r.node().Store().BytesFed() }
 
 // openSimulation opens a simulation with the limits of o. Its log is discarded, since errors in a draft do not concern
 // operators.

@@ -11,6 +11,7 @@ import (
 	"net/netip"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -18,11 +19,13 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/cluster/maintenance"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/console"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
+	"github.com/tutti-io/tutti/internal/storage/backup"
 	"github.com/tutti-io/tutti/internal/storage/datadir"
 	"github.com/tutti-io/tutti/internal/storage/document"
 	"github.com/tutti-io/tutti/internal/telemetry"
@@ -102,6 +105,12 @@ type Options struct {
 
 	// GlobalListeners replaces the listeners configured at the previous start. Listeners created through the API are kept.
 	GlobalListeners []GlobalListener
+
+	// OnDataReplaced is called after a purge or restore, before requests are served again. Use it to create users and
+	// to clear caches. It must not send requests to the cluster's handler. An error leaves the cluster unavailable.
+	OnDataReplaced func() error
+	// Backups is the backup directory of the tutti binary. Embedding programs use [Cluster.Backup] instead.
+	Backups *backup.Repository
 }
 
 // TraceExporter sends spans to an OpenTelemetry (OTLP) endpoint.
@@ -127,15 +136,17 @@ type NodeStatus = cluster.NodeStatus
 
 // Cluster is a running workflow engine, or the local node of a multi-node cluster. It is safe for concurrent use.
 type Cluster struct {
-	options   Options
-	lock      io.Closer
-	inner     *cluster.Cluster
-	handler   http.Handler
-	api       *rest.API
-	console   *console.Console
-	gate      requestGate
-	closeOnce sync.Once
-	closeErr  error
+	options     Options
+	lock        io.Closer
+	idPattern   identity.IDPattern
+	provider    *oidc.Provider // nil without OIDC
+	maintenance *maintenance.Controller
+	handler     http.Handler
+	latest      atomic.Pointer[generation]
+	serving     atomic.Pointer[generation] // lags behind latest while Options.OnDataReplaced runs
+	reopenErr   atomic.Pointer[error]      // set if the stores could not be opened after a purge or restore
+	closeOnce   sync.Once
+	closeErr    error
 }
 
 // Health is the result of a health check.
@@ -164,11 +175,9 @@ func Open(o Options) (*Cluster, error) {
 	if o.Replication != nil && o.Data == "" {
 		return nil, errors.New("a node of a multi-node cluster requires a data directory")
 	}
-	c := &Cluster{options: o}
-	var provider *oidc.Provider
+	c := &Cluster{options: o, idPattern: idPattern}
 	if o.OIDC != nil {
-		var err error
-		if provider, err = oidc.New(*o.OIDC); err != nil {
+		if c.provider, err = oidc.New(*o.OIDC); err != nil {
 			return nil, err
 		}
 	}
@@ -178,8 +187,32 @@ func Open(o Options) (*Cluster, error) {
 			return nil, err
 		}
 		c.lock = lock
+	}
+	c.maintenance = maintenance.New(maintenance.Options{
+		Dir: o.Data, Partitions: int32(o.Partitions), Replicated: o.Replication != nil, Backups: o.Backups,
+		Logger: o.Logger, Reopen: c.reopen,
+		SetRecovering: func(recovering bool) { c.node().SetRecovering(recovering) },
+	})
+	if err := c.maintenance.Load(); err != nil {
+		return nil, errors.Join(err, c.unlock())
+	}
+	g, err := c.openGeneration(o)
+	if err != nil {
+		return nil, errors.Join(err, c.unlock())
+	}
+	c.latest.Store(g)
+	c.serving.Store(g)
+	c.handler = rest.TrustProxies(o.TrustedProxies,
+		rest.StripPhysicalTenant(rest.Protect(o.Hosts, http.HandlerFunc(c.serveHTTP))))
+	return c, nil
+}
+
+// openGeneration opens the stores and builds the API on them.
+func (c *Cluster) openGeneration(o Options) (*generation, error) {
+	control := c.maintenance.State()
+	if o.Data != "" {
 		if err := datadir.Upgrade(o.Data, !o.NoUpgradeCopy, o.Logger); err != nil {
-			return nil, errors.Join(err, c.unlock())
+			return nil, err
 		}
 	}
 	inner, err := cluster.Open(cluster.Options{
@@ -188,7 +221,9 @@ func Open(o Options) (*Cluster, error) {
 		Version:              o.Version,
 		Logger:               o.Logger,
 		Retention:            o.RetentionAge,
-		IDPattern:            idPattern,
+		IDPattern:            c.idPattern,
+		UsedKeys:             control.UsedKeys,
+		Recovering:           control.Recovering,
 		ExpressionTimeout:    o.ExpressionTimeout,
 		RebuildSearch:        o.RebuildSearch,
 		UniqueBusinessIDs:    o.UniqueBusinessIDs,
@@ -204,17 +239,17 @@ func Open(o Options) (*Cluster, error) {
 		},
 	})
 	if err != nil {
-		return nil, errors.Join(err, c.unlock())
+		return nil, err
 	}
-	c.inner = inner
+	g := &generation{inner: inner, replaced: make(chan struct{})}
 	if o.Data != "" {
 		if err := datadir.RecordFormats(o.Data, o.Version); err != nil {
-			return nil, errors.Join(err, inner.Close(), c.unlock())
+			return nil, errors.Join(err, inner.Close())
 		}
 	}
-	c.configureListeners()
+	g.configureListeners(o)
 	host, port := splitAddress(o.Address)
-	c.api = rest.NewAPI(inner, rest.APIOptions{
+	g.api = rest.NewAPI(inner, rest.APIOptions{
 		Version:         o.Version,
 		Host:            host,
 		Port:            port,
@@ -224,28 +259,29 @@ func Open(o Options) (*Cluster, error) {
 		DeploymentLimit: o.DeploymentLimit,
 		Protected:       o.Protected,
 		Tenants:         o.Tenants,
-		Provider:        provider,
+		Provider:        c.provider,
+		Maintenance:     c.maintenance,
 		Logger:          o.Logger,
 	})
-	if err := c.buildHandler(); err != nil {
-		return nil, errors.Join(err, inner.Close(), c.unlock())
+	if err := g.buildHandler(o); err != nil {
+		return nil, errors.Join(err, inner.Close())
 	}
-	if err := c.api.ResumeBatchOperations(); err != nil {
-		return nil, errors.Join(err, inner.Close(), c.unlock())
+	if err := g.api.ResumeBatchOperations(); err != nil {
+		return nil, errors.Join(err, inner.Close())
 	}
-	return c, nil
+	return g, nil
 }
 
 // buildHandler assembles the HTTP handler: middleware first, then the console, which passes other paths on to the REST
 // API.
-func (c *Cluster) buildHandler() (err error) {
-	o, handlers := c.options, c.api.Handlers()
-	c.console, err = console.New(console.Options{
-		Store: c.inner.Store(), Reader: search.NewReader(c.inner.Store(), o.RequestTimeout).For(search.FullAccess()),
-		CurrentView:    c.api.CurrentView,
+func (g *generation) buildHandler(o Options) (err error) {
+	handlers := g.api.Handlers()
+	g.console, err = console.New(console.Options{
+		Store: g.inner.Store(), Reader: search.NewReader(g.inner.Store(), o.RequestTimeout).For(search.FullAccess()),
+		CurrentView:    g.api.CurrentView,
 		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: o.Partitions},
-		DiskSpace:      func() (uint64, bool) { return c.inner.FreeDiskBytes(), c.inner.DiskWarning() != "" },
-		Timers:         c.inner.Timers,
+		DiskSpace:      func() (uint64, bool) { return g.inner.FreeDiskBytes(), g.inner.DiskWarning() != "" },
+		Timers:         g.inner.Timers,
 		OpenSimulation: o.openSimulation,
 		Next: rest.New(rest.Options{
 			Handlers:     handlers,
@@ -253,17 +289,16 @@ func (c *Cluster) buildHandler() (err error) {
 			MaxForm:      o.DeploymentLimit,
 			MaxDocuments: o.DocumentsLimit,
 			Logger:       o.Logger,
-			Middleware:   c.api.Authenticate,
+			Middleware:   g.api.Authenticate,
 			Version:      o.Version,
 		}),
 	})
 	if err != nil {
 		return err
 	}
-	c.handler = rest.TrustProxies(o.TrustedProxies,
-		rest.Protect(o.Hosts, c.gate.guard(c.api.Sessions(c.api.Permissions("/console/rights",
-			c.api.SavedFilters("/console/views", c.api.Nodes("/console/nodes", c.api.RequireFullAccess("/console/", c.console,
-				"/console/events", "/console/series", "/console/idle", "/console/timers"))))))))
+	g.handler = g.api.Sessions(g.api.Permissions("/console/rights",
+		g.api.SavedFilters("/console/views", g.api.Nodes("/console/nodes", g.api.RequireFullAccess("/console/", g.console,
+			"/console/events", "/console/series", "/console/idle", "/console/timers")))))
 	return nil
 }
 
@@ -282,23 +317,23 @@ func splitAddress(address string) (string, int32) {
 
 // HasAdmin reports whether the cluster has an administrator.
 func (c *Cluster) HasAdmin() bool {
-	return c.inner.Directory().HasAdmin()
+	return c.node().Directory().HasAdmin()
 }
 
 // HasUser reports whether a built-in user with the given name exists.
-func (c *Cluster) HasUser(username string) bool { return c.inner.Directory().User(username) != nil }
+func (c *Cluster) HasUser(username string) bool { return c.node().Directory().User(username) != nil }
 
 // SetSetupKey sets the secret needed to create the first administrator of a protected cluster over HTTP, at
 // /setup?key=… or with the X-Setup-Key header of createAdminUser. Call it before serving requests. Without a key, only
 // [Cluster.CreateAdmin] and [Cluster.SeedIdentity] can create one.
-func (c *Cluster) SetSetupKey(key string) { c.api.SetSetupKey(key) }
+func (c *Cluster) SetSetupKey(key string) { c.latest.Load().api.SetSetupKey(key) }
 
 // CreateAdmin creates an administrator unless one exists, and reports whether it did.
 func (c *Cluster) CreateAdmin(ctx context.Context, username, password string) (created bool, err error) {
 	if c.HasAdmin() {
 		return false, nil
 	}
-	_, err = c.inner.Execute(ctx, identity.Principal{}, &globaltables.CreateAdmin{
+	_, err = c.node().Execute(ctx, identity.Principal{}, &globaltables.CreateAdmin{
 		User: identity.User{Username: username, Password: identity.HashPassword(password)},
 	})
 	var rejection *engine.Rejection
@@ -312,8 +347,8 @@ func (c *Cluster) CreateAdmin(ctx context.Context, username, password string) (c
 // is idempotent, and retries during overload or failover until ctx is done.
 func (c *Cluster) SeedIdentity(ctx context.Context, entries ...identity.Entry) error {
 	for {
-		_, err := c.inner.Execute(ctx, identity.Principal{},
-			&globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.api.ExternalTypes()})
+		_, err := c.node().Execute(ctx, identity.Principal{},
+			&globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.latest.Load().api.ExternalTypes()})
 		var rejection *engine.Rejection
 		if !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted &&
 			rejection.Code != engine.DeadlineExceeded {
@@ -329,19 +364,19 @@ func (c *Cluster) SeedIdentity(ctx context.Context, entries ...identity.Entry) e
 
 // ReopenRequired returns a channel that is closed when this node has fallen so far behind that it downloaded a
 // snapshot. Close the cluster and open it again to install the snapshot. The channel is nil for a single node.
-func (c *Cluster) ReopenRequired() <-chan struct{} { return c.inner.ReopenRequired() }
+func (c *Cluster) ReopenRequired() <-chan struct{} { return c.node().ReopenRequired() }
 
 // Nodes returns the members of a multi-node cluster ordered by number, or nil for a single node.
-func (c *Cluster) Nodes(ctx context.Context) []NodeStatus { return c.inner.Nodes(ctx) }
+func (c *Cluster) Nodes(ctx context.Context) []NodeStatus { return c.node().Nodes(ctx) }
 
 // MovePartition makes node the leader of partition and waits for the transfer.
 func (c *Cluster) MovePartition(ctx context.Context, partition, node int32) error {
-	return c.inner.MovePartition(ctx, partition, node)
+	return c.node().MovePartition(ctx, partition, node)
 }
 
 // RemoveNode permanently removes a node from the cluster. It can rejoin only with an empty data directory.
 func (c *Cluster) RemoveNode(ctx context.Context, node int32) error {
-	return c.inner.RemoveNode(ctx, node)
+	return c.node().RemoveNode(ctx, node)
 }
 
 // Handler returns the handler for the REST API under /v2 and, unless built with the noconsole tag, the console at /. It
@@ -356,32 +391,39 @@ func (c *Cluster) InternalHandler(name, role string) http.Handler {
 
 // Health returns the node's liveness and readiness. It does not block.
 func (c *Cluster) Health() Health {
+	if err := c.reopenErr.Load(); err != nil {
+		return Health{Components: map[string]string{"journal": (*err).Error()}}
+	}
+	g := c.serving.Load()
 	h := Health{Live: true, Components: map[string]string{"readModel": "", "journal": ""}}
-	for _, p := range c.inner.Partitions() {
+	for _, p := range g.inner.Partitions() {
 		text := ""
 		if p.Err != nil {
 			text, h.Live = p.Err.Error(), false
 		}
 		h.Components["partition-"+strconv.Itoa(int(p.Number))] = text
 	}
-	replicationErr, restart := c.inner.ReplicationHealth()
+	replicationErr, restart := g.inner.ReplicationHealth()
 	if replicationErr != nil {
 		h.Components["nodes"] = replicationErr.Error()
 	}
 	h.Live = h.Live && !restart
-	h.Ready = h.Live && replicationErr == nil && !c.gate.isClosed()
-	if err := c.inner.JournalErr(); err != nil {
+	h.Ready = h.Live && replicationErr == nil && !g.gate.isClosed()
+	if err := g.inner.JournalErr(); err != nil {
 		h.Components["journal"], h.Ready = err.Error(), false
 	}
-	h.Components["disk"] = c.inner.DiskWarning() // low disk space does not affect readiness
-	if err := c.inner.Store().Err(); err != nil {
+	h.Components["disk"] = g.inner.DiskWarning() // low disk space does not affect readiness
+	if err := g.inner.Store().Err(); err != nil {
 		h.Components["readModel"], h.Ready = err.Error(), false
+	}
+	if g.isRetired.Load() { // its partitions were stopped on purpose
+		return Health{Live: true}
 	}
 	return h
 }
 
 // RegisterMetrics registers the cluster's Prometheus metrics with r. It panics if they are already registered.
-func (c *Cluster) RegisterMetrics(r prometheus.Registerer) { r.MustRegister(c.inner.Collector()) }
+func (c *Cluster) RegisterMetrics(r prometheus.Registerer) { r.MustRegister(collector{c}) }
 
 // IdleState describes a cluster that has no work in progress.
 type IdleState struct {
@@ -394,7 +436,7 @@ type IdleState struct {
 // WaitIdle blocks until all effects of earlier commands have been processed, so that only a new command or the clock
 // can cause more work. It does not wait for jobs or user tasks to be completed.
 func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
-	inner, err := c.inner.WaitIdle(ctx)
+	inner, err := c.node().WaitIdle(ctx)
 	idle := IdleState{NewJobs: inner.NewJobs}
 	if inner.NextDue != 0 {
 		idle.NextDue = time.UnixMilli(inner.NextDue)
@@ -402,21 +444,42 @@ func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
 	return idle, err
 }
 
-// Purge deletes all definitions, instances, history, messages and variables of an in-memory cluster and resets its
-// clock. The cluster must not be used concurrently. Purge fails if there is a data directory.
-func (c *Cluster) Purge(ctx context.Context) error { return c.inner.Purge(ctx) }
+// Purge deletes all data of a single node, in memory or on disk, including users and sessions, and resets its clock.
+// Requests that arrive meanwhile wait. Keys are not reused. Backups and documents in object storage are kept. Once the
+// purge has begun, it is not affected by ctx.
+func (c *Cluster) Purge(ctx context.Context) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	_, err := c.maintenance.Purge(false)
+	return err
+}
+
+// Reset is a faster [Cluster.Purge] for an in-memory cluster that is not used concurrently. It waits until the cluster
+// is idle, and may skip Options.GlobalListeners and Options.OnDataReplaced.
+func (c *Cluster) Reset(ctx context.Context) error {
+	if c.maintenance.State() != (datadir.Control{}) && c.options.Data == "" { // the mode may need a reset too
+		return c.Purge(ctx)
+	}
+	return c.node().Purge(ctx)
+}
+
+// Maintenance returns the controller behind the management endpoints of the tutti binary. It is not a stable API.
+func (c *Cluster) Maintenance() *maintenance.Controller { return c.maintenance }
 
 // Backup writes a consistent snapshot of the data directory to w as a tar archive while the cluster keeps running. See
 // [Restore]. It fails for an in-memory cluster.
-func (c *Cluster) Backup(ctx context.Context, w io.Writer) error { return c.inner.Backup(ctx, w) }
+func (c *Cluster) Backup(ctx context.Context, w io.Writer) error { return c.node().Backup(ctx, w) }
 
 // Close shuts the cluster down gracefully: it rejects new requests, ends long polls, closes the stores and waits for
 // requests in flight until ctx is done. Acknowledged commands are durable even if ctx ends early. Further calls wait
 // for the first and return its result.
 func (c *Cluster) Close(ctx context.Context) error {
 	c.closeOnce.Do(func() {
-		c.console.Close()
-		c.closeErr = errors.Join(c.gate.drain(ctx, c.inner.Close), c.unlock())
+		c.maintenance.Close()
+		g := c.latest.Load()
+		g.console.Close()
+		c.closeErr = errors.Join(g.gate.drain(ctx, g.inner.Close), c.unlock())
 	})
 	return c.closeErr
 }

@@ -50,7 +50,7 @@ func leaseCluster(partitions int) (*pooledCluster, error) {
 // the pool is full or purging fails.
 func (l *pooledCluster) release(ctx context.Context) error {
 	if l.used < testsPerCluster {
-		if err := l.Purge(ctx); err != nil {
+		if err := l.Reset(ctx); err != nil {
 			return errors.Join(err, l.Close(ctx))
 		}
 		pool.Lock()

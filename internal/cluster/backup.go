@@ -40,7 +40,7 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrNoBackup, err)
 	}
-	if err := c.snapshots.archive(w, dir); err != nil {
+	if err := c.snapshots.archive(backupWriter{w, c}, dir); err != nil {
 		return fmt.Errorf("writing the backup: %w", err)
 	}
 	return nil

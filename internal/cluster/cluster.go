@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -35,6 +36,8 @@ type Options struct {
 	Logger     *slog.Logger
 	// RebuildSearch forces a rebuild of the read model from the engine state.
 	RebuildSearch bool
+	UsedKeys      int64 // see engine.Options
+	Recovering    bool  // see Cluster.SetRecovering
 
 	Retention         time.Duration // how long finished instances are kept; 0 means forever
 	ExpressionTimeout time.Duration // time limit of one FEEL expression; 0 means 5 s
@@ -79,6 +82,11 @@ type Cluster struct {
 	background  *service.Group
 	relayGroup  *service.Group // stopped after the partitions, which send messages until they close
 	tasks       taskSet
+
+	clockMu      sync.Mutex // held while the clock is read and changed
+	endPolls     context.CancelFunc
+	isRecovering atomic.Bool
+	isRetired    atomic.Bool // see Retire
 }
 
 // Open opens the stores, replays the journal into the read model and starts the partitions. With replication it blocks
@@ -104,7 +112,10 @@ func open(o Options) (*Cluster, error) {
 	}
 	c := &Cluster{opts: o, background: service.NewGroup(), relayGroup: service.NewGroup()}
 	c.snapshots.c = c
-	c.jobs = jobPoller{access: c.Access, stopping: c.background.Stopping(), logger: o.Logger}
+	c.isRecovering.Store(o.Recovering)
+	polling, endPolls := context.WithCancel(c.background.Context())
+	c.endPolls = endPolls
+	c.jobs = jobPoller{access: c.Access, stopping: polling.Done(), logger: o.Logger}
 	if err := c.openBuckets(); err != nil {
 		return nil, err
 	}
@@ -181,6 +192,8 @@ func (c *Cluster) openPartition(s *partitionHandle, epoch int64) (*partition.Par
 		UniqueBusinessIDs:    c.opts.UniqueBusinessIDs,
 		IDPattern:            c.opts.IDPattern,
 		GatewayDocumentOrder: c.opts.GatewayDocumentOrder,
+		UsedKeys:             c.opts.UsedKeys,
+		Paused:               c.opts.Recovering,
 		Lag:                  c.store.Lag,
 		CheckSpace:           c.checkDiskSpace,
 		Deliver:              c.relays[s.number-1].send,
@@ -232,7 +245,7 @@ func (c *Cluster) close() error {
 	}
 	for _, s := range c.partitions {
 		if p := s.local.Load(); p != nil {
-			if err := p.Close(); c.raft == nil || !errors.Is(err, partition.ErrStopped) { // ErrStopped: already transferred
+			if err := p.Close(); !errors.Is(err, partition.ErrStopped) { // ErrStopped: already transferred or stopped
 				errs = append(errs, err)
 			}
 		}

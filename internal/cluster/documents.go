@@ -130,6 +130,10 @@ func (d Documents) NewDraft(content io.Reader) (*document.Draft, error) {
 func (d Documents) Commit(
 	ctx context.Context, draft *document.Draft, metadata document.Document,
 ) (*document.Document, error) {
+	if err := d.c.checkWritable(); err != nil {
+		draft.Drop()
+		return nil, err
+	}
 	switch {
 	case d.bucket != nil:
 		return d.bucket.Put(ctx, draft, metadata)
@@ -152,6 +156,9 @@ func (d Documents) Open(ctx context.Context, id string) (*document.File, error) 
 
 // Delete removes a document on all nodes.
 func (d Documents) Delete(ctx context.Context, id string) error {
+	if err := d.c.checkWritable(); err != nil {
+		return err
+	}
 	switch {
 	case d.bucket != nil:
 		return d.bucket.Delete(ctx, id)

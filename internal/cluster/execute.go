@@ -56,7 +56,7 @@ func (c *Cluster) Execute(
 		return c.executeOnAll(ctx, caller, cmd)
 	case commands.Gather:
 		if jobs, ok := cmd.(*engine.ActivateJobs); ok {
-			return c.jobs.activateJobs(ctx, caller, jobs)
+			return c.activateJobs(ctx, caller, jobs)
 		}
 	}
 	return nil, fmt.Errorf("%T is an internal command and cannot be routed", cmd)

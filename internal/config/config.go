@@ -51,7 +51,7 @@ type Config struct {
 	InitialIdentity []IdentityEntry // identity entries to create at startup
 
 	LogLevel  string // debug, info, warn, error
-	LogFormat string // text, json
+	LogFormat string // text, json, stackdriver
 
 	Reindex             bool // rebuild the read model from the engine state
 	BackupBeforeUpgrade bool // copy the data directory before migrating its format
@@ -80,7 +80,8 @@ type Config struct {
 
 	GlobalListeners []GlobalListener // task listeners for the user tasks of all processes
 
-	Pprof bool // profiles at /debug/pprof on the management address
+	TestEndpoints bool // clock changes and purge on the management address, even with a data directory
+	Pprof         bool // profiles at /debug/pprof on the management address
 }
 
 // Default returns the default configuration.

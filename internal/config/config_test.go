@@ -139,7 +139,8 @@ func TestAliasesAndRelaxedNames(t *testing.T) {
 		}},
 		{"log level", "", []string{"ZEEBE_LOG_LEVEL=WARN"}, func(c *Config) { c.LogLevel = "warn" }},
 		{"id pattern", "", []string{"CAMUNDA_SECURITY_IDVALIDATIONPATTERN=.+"}, func(c *Config) { c.IDPattern = ".+" }},
-		{"log appender", "", []string{"ZEEBE_LOG_APPENDER=Stackdriver"}, func(c *Config) { c.LogFormat = "json" }},
+		{"log appender", "", []string{"ZEEBE_LOG_APPENDER=Stackdriver"}, func(c *Config) { c.LogFormat = "stackdriver" }},
+		{"controlled clock", "", []string{"ZEEBE_CLOCK_CONTROLLED=true"}, func(c *Config) { c.TestEndpoints = true }},
 		{"message size", "", []string{"ZEEBE_BROKER_NETWORK_MAXMESSAGESIZE=8MB"}, func(c *Config) {
 			c.MaxBodySize = 8 << 20
 		}},

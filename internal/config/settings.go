@@ -113,8 +113,8 @@ var runtimeSettings = []setting{
 	},
 	{
 		name: "log.format", flag: "log-format", defaultValue: "text",
-		usage: "log format: text or json",
-		set:   enumSetter(func(c *Config) *string { return &c.LogFormat }, "text", "json"),
+		usage: "log format: text or json on standard error, or stackdriver on standard output",
+		set:   enumSetter(func(c *Config) *string { return &c.LogFormat }, "text", "json", "stackdriver"),
 	},
 	{
 		name: "history.retention", flag: "history-retention", defaultValue: Off,
@@ -175,6 +175,12 @@ var runtimeSettings = []setting{
 		set:     durationSetter(func(c *Config) *Duration { return (*Duration)(&c.ShutdownGrace) }, false),
 	},
 	{
+		name: "test-endpoints", flag: "test-endpoints", defaultValue: "false",
+		aliases: []string{"zeebe.clock.controlled", "camunda.system.clock-controlled"},
+		usage:   "let the management address change the clock and delete all data; always on with data in memory",
+		set:     boolSetter(func(c *Config) *bool { return &c.TestEndpoints }),
+	},
+	{
 		name: "pprof", flag: "pprof", defaultValue: "false",
 		usage: "serve profiles at /debug/pprof on the management address",
 		set:   boolSetter(func(c *Config) *bool { return &c.Pprof }),
@@ -220,11 +226,11 @@ var settersByName = func() map[string]func(*Config, string) error {
 
 func lookupSetter(normalized string) func(*Config, string) error { return settersByName[normalized] }
 
-// setLogAppender maps Camunda 8's log appender to a log format: Stackdriver means JSON.
+// setLogAppender maps Camunda 8's log appender to a log format.
 func setLogAppender(c *Config, value string) error {
 	c.LogFormat = "text"
 	if normalize(value) == "stackdriver" {
-		c.LogFormat = "json"
+		c.LogFormat = "stackdriver"
 	}
 	return nil
 }

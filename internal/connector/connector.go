@@ -25,7 +25,8 @@ const defaultBodyLimit = 4 << 20
 // Connectors is the running connector runtime.
 type Connectors struct {
 	worker  *client.Worker
-	inbound http.Handler
+	inbound *webhookHandler
+	models  *inputCache
 }
 
 // Start starts the HTTP connector's job worker and creates the webhook handler.
@@ -55,11 +56,19 @@ func Start(o Options) (*Connectors, error) {
 	if err := worker.Start(context.Background()); err != nil {
 		return nil, err
 	}
-	return &Connectors{worker: worker, inbound: in}, nil
+	return &Connectors{worker: worker, inbound: in, models: c.models}, nil
 }
 
 // Webhooks returns the handler for requests below Path. Each webhook authenticates callers as its model specifies.
 func (c *Connectors) Webhooks() http.Handler { return c.inbound }
+
+// ClearCaches discards the cached process definitions. After a restore, their keys may identify other models.
+func (c *Connectors) ClearCaches() {
+	c.models.mu.Lock()
+	defer c.models.mu.Unlock()
+	c.models.inputs = nil
+	c.inbound.webhooks.isCleared.Store(true)
+}
 
 // Close stops activating jobs and waits for running requests until ctx is done. Unfinished jobs are retried after their
 // timeout.

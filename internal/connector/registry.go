@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/tutti-io/tutti/client"
@@ -24,7 +25,8 @@ type webhookRegistry struct {
 	byDefinition map[client.ProcessDefinitionKey][]*webhook
 	byPaths      map[string][]*webhook
 
-	lastMissReload time.Time // when a request for an unknown path last caused a reload
+	lastMissReload time.Time   // when a request for an unknown path last caused a reload
+	isCleared      atomic.Bool // not guarded by mu, because a reload waits for a running purge or restore
 }
 
 // missReloadInterval limits how often requests for unknown paths, which need no credentials, can cause a reload.
@@ -58,6 +60,9 @@ func (w *webhookRegistry) lookUp(ctx context.Context, path string) ([]*webhook, 
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if w.isCleared.Swap(false) {
+		w.byDefinition, w.loadedKey = nil, "stale"
+	}
 	isStale := deployed != w.loadedKey
 	if !isStale && len(w.byPaths[path]) == 0 && time.Since(w.lastMissReload) > missReloadInterval {
 		isStale, w.lastMissReload = true, time.Now()

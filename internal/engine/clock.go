@@ -29,7 +29,17 @@ func (c *PinClock) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, Reject(InvalidArgument,
 			"The clock cannot be pinned to a time before 1970, but the timestamp is %d milliseconds.", c.At)
 	}
-	tx.meta.ClockPin, tx.meta.ClockPinned, tx.now = c.At, true, c.At
+	tx.meta.Clock, tx.meta.ClockPinned, tx.now = c.At, true, c.At
+	return processDue(tx), nil
+}
+
+// OffsetClock makes the partition's clock run at a distance from the system clock and processes the entries due then.
+// The response is a *Ticked.
+type OffsetClock struct{ Millis int64 }
+
+// Execute implements Command.
+func (c *OffsetClock) Execute(tx *Tx, _ Call) (any, *Rejection) {
+	tx.meta.Clock, tx.meta.ClockPinned, tx.now = c.Millis, false, tx.systemTime+c.Millis
 	return processDue(tx), nil
 }
 
@@ -38,14 +48,14 @@ type ResetClock struct{}
 
 // Execute implements Command.
 func (c *ResetClock) Execute(tx *Tx, _ Call) (any, *Rejection) {
-	tx.meta.ClockPin, tx.meta.ClockPinned = 0, false
+	tx.meta.Clock, tx.meta.ClockPinned, tx.now = 0, false, tx.systemTime
 	return nil, nil
 }
 
 // Tick processes due timers, job deadlines, retry backoffs and message expiries. The partition sends it to itself.
 type Tick struct{}
 
-// Ticked is the response to Tick and PinClock, which process a bounded number of due entries.
+// Ticked is the response to Tick, PinClock and OffsetClock, which process a bounded number of due entries.
 type Ticked struct {
 	Next       int64 // due time of the first entry that was not processed, or 0
 	HasBacklog bool  // that entry is already due

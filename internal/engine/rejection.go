@@ -21,6 +21,7 @@ const (
 	ProcessingError   Code = "PROCESSING_ERROR"
 	ResourceExhausted Code = "RESOURCE_EXHAUSTED"
 	DeadlineExceeded  Code = "DEADLINE_EXCEEDED"
+	Unavailable       Code = "UNAVAILABLE"
 	Forbidden         Code = "FORBIDDEN"
 )
 

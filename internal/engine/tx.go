@@ -31,6 +31,7 @@ type Tx struct {
 	engine      *Engine
 	now         int64 // Unix milliseconds
 	meta        state.Meta
+	systemTime  int64      // Unix milliseconds
 	initialMeta state.Meta // meta at Begin, to detect changes
 	recovery    recovery
 	out         Outcome
@@ -38,7 +39,7 @@ type Tx struct {
 
 // Begin starts a transaction on st. now is the system time in Unix milliseconds.
 func (e *Engine) Begin(st *state.Tx, now int64) *Tx {
-	tx := &Tx{engine: e, State: st, now: now, meta: st.Meta()}
+	tx := &Tx{engine: e, State: st, systemTime: now, meta: st.Meta()}
 	tx.Scheduler = Scheduler{tx: tx, stepLimit: e.tuning.StepLimit, queues: map[int64]*stepQueue{}}
 	tx.Instances = Instances{tx: tx, cache: map[int64]*cachedInstance{}, processes: map[int64]*state.Process{}}
 	tx.Jobs = Jobs{tx: tx, announced: map[JobQueue]bool{}}
@@ -55,18 +56,17 @@ func (e *Engine) Begin(st *state.Tx, now int64) *Tx {
 	tx.Globals.tx = tx
 	tx.conditions.tx = tx
 	tx.metrics.tx = tx
+	tx.meta.LastKey = max(tx.meta.LastKey, e.opts.UsedKeys)
 	tx.initialMeta = tx.meta
-	if tx.meta.ClockPinned {
-		tx.now = tx.meta.ClockPin
-	}
+	tx.now = tx.meta.Now(now)
 	return tx
 }
 
-// Now returns the time of the transaction in Unix milliseconds: the pinned time, or else the system time.
+// Now returns the time of the transaction in Unix milliseconds, by the partition's clock.
 func (tx *Tx) Now() int64 { return tx.now }
 
-// PinnedTime returns the time at which the clock is pinned, and whether it is pinned.
-func (tx *Tx) PinnedTime() (at int64, pinned bool) { return tx.meta.ClockPin, tx.meta.ClockPinned }
+// Clock returns the pinned time or, if the clock is not pinned, its offset from the system clock.
+func (tx *Tx) Clock() (millis int64, pinned bool) { return tx.meta.Clock, tx.meta.ClockPinned }
 
 // End writes cached changes to the state and returns the side effects. A transaction without changes does not advance
 // the position.

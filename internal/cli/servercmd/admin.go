@@ -1,6 +1,7 @@
 package servercmd
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -58,10 +59,12 @@ func (s *server) bootstrapIdentity() error {
 func (s *server) issueSetupKey() error {
 	key := rand.Text()
 	if s.cfg.Data == config.InMemory {
-		if s.cfg.LogFormat == "json" {
+		if s.cfg.LogFormat != "text" {
 			return errors.New(
 				"an in-memory server with authentication needs an administrator: set TUTTI_ADMIN to username:password")
 		}
+		s.setupKey = cmp.Or(s.setupKey, key) // the link in the banner stays valid after a purge
+		key = s.setupKey
 	} else {
 		file := filepath.Join(s.cfg.Data, setupKeyFile)
 		stored, err := os.ReadFile(file)

@@ -17,9 +17,18 @@ import (
 
 // printBanner logs that the server is ready and, unless logs are JSON, prints its addresses.
 func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
+	s.setupMu.Lock()
+	defer s.setupMu.Unlock()
 	api := s.url()
 	exposed := s.isExposed()
-	slog.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cfg.Partitions, "took",
+	log := slog.Default()
+	if s.grpcListener != nil {
+		log = log.With("grpc", s.grpcListener.Addr().String())
+	}
+	if s.managementListener != nil {
+		log = log.With("management", management.URL(s.managementListener.Addr()))
+	}
+	log.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cfg.Partitions, "took",
 		elapsed.Round(time.Millisecond))
 	if exposed && !s.authEnabled {
 		slog.Warn("Authentication is off and the API is reachable from other machines. "+
@@ -29,9 +38,13 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 		slog.Warn("The management address has no authentication and is reachable from other machines.", "management",
 			s.managementListener.Addr().String())
 	}
-	if s.cfg.LogFormat == "json" {
+	warnings := s.maintenanceWarnings()
+	for _, warning := range warnings {
+		slog.Warn(warning)
+	}
+	if s.cfg.LogFormat != "text" {
 		if s.setupHint != "" {
-			slog.Warn("No administrator exists. Create one at /setup?key=KEY with the key from this file.", "file", s.keyFile)
+			s.logSetupKeyFile()
 		}
 		return // keep the output machine-readable
 	}
@@ -61,6 +74,9 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	if s.setupHint != "" {
 		rows = append(rows, [2]string{"setup", s.setupHint})
 	}
+	for _, warning := range warnings {
+		rows = append(rows, [2]string{"WARNING", warning})
+	}
 	var banner strings.Builder
 	fmt.Fprintf(&banner, "\n  Tutti %s, ready in %.2f s\n\n", s.build.Version, elapsed.Seconds())
 	for _, row := range rows {
@@ -73,6 +89,21 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	fmt.Fprintf(&banner, "\n  Try it from another terminal%s:\n\n      %s demo --address %s\n\n",
 		loginHint, executableName(), api)
 	_, _ = io.WriteString(out, banner.String())
+}
+
+func (s *server) logSetupKeyFile() {
+	slog.Warn("No administrator exists. Create one at /setup?key=KEY with the key from this file.", "file", s.keyFile)
+}
+
+// maintenanceWarnings describes settings and states that a production server should not have.
+func (s *server) maintenanceWarnings() (warnings []string) {
+	if s.cfg.TestEndpoints && s.cfg.Data != config.InMemory && s.managementListener != nil {
+		warnings = append(warnings, "--test-endpoints is on: any caller of the management address can delete all data.")
+	}
+	if s.cluster.Maintenance().State().Recovering {
+		warnings = append(warnings, "The mode is RECOVERING: commands are rejected until it is changed to PROCESSING.")
+	}
+	return warnings
 }
 
 // describeAuth returns the authentication line of the startup banner. exposed means reachable from other machines.

@@ -40,6 +40,12 @@ func (s *server) Brokers(ctx context.Context) (all []management.Broker, problem 
 		}
 		all = append(all, b)
 	}
+	if all == nil {
+		all = []management.Broker{{State: "ACTIVE", API: s.apiListener.Addr().String(), Version: s.build.Version}}
+		for n := range int32(s.cfg.Partitions) {
+			all[0].Partitions = append(all[0].Partitions, n+1)
+		}
+	}
 	return all, c.Health().Components["nodes"], nil
 }
 
@@ -120,7 +126,7 @@ func requestAndPrintNodes(c *cobra.Command, method, url, path string) error {
 	if body.Error != "" {
 		return errors.New(body.Error)
 	}
-	if len(body.Brokers) == 0 {
+	if len(body.Brokers) == 1 && body.Brokers[0].Address == "" {
 		_, err := fmt.Fprintln(c.OutOrStdout(), "This server is a single-node cluster.")
 		return err
 	}

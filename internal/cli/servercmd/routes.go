@@ -24,11 +24,11 @@ func withExtraRoutes(
 	if cfg.MCP {
 		mux.Handle(mcp.Path, rest.Protect(allowedHosts(cfg), mcp.NewHandler(api, build.Version)))
 	}
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return rest.StripPhysicalTenant(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if _, pattern := mux.Handler(r); pattern != "" {
 			mux.ServeHTTP(w, r)
 			return
 		}
 		api.ServeHTTP(w, r)
-	})
+	}))
 }

@@ -12,6 +12,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -63,7 +64,7 @@ SIGINT or SIGTERM starts a graceful shutdown. A second signal exits immediately.
 		if err != nil {
 			return err
 		}
-		log, level := newLogger(os.Stderr, cfg)
+		log, level := newLogger(os.Stdout, os.Stderr, cfg)
 		slog.SetDefault(log)
 		for _, w := range warnings {
 			log.Warn("A setting has no effect.", "key", w.Key, "source", w.Source, "reason", w.Text)
@@ -143,8 +144,11 @@ type server struct {
 	failed             chan error
 	lifecycle          lifecycle
 	authEnabled        bool
-	setupHint          string // how to create the first administrator; empty if one exists
-	keyFile            string // path of the setup key, if stored
+
+	setupMu   sync.Mutex // guards the next three fields once the server is serving
+	setupKey  string     // of a server in memory
+	setupHint string     // how to create the first administrator; empty if one exists
+	keyFile   string     // path of the setup key, if stored
 
 	backupSlot chan struct{}      // semaphore that allows one backup at a time
 	backups    *backup.Repository // nil without --backup-dir
@@ -194,12 +198,16 @@ func startServer(
 			Repository: s.backups,
 			Cluster:    s,
 			Pprof:      cfg.Pprof,
+
+			Control:       s.control,
+			TestEndpoints: cfg.TestEndpoints || cfg.Data == config.InMemory,
 		})))
 		go s.serveHTTP(s.management, s.managementListener)
 	}
 	s.authEnabled = cfg.Auth == config.On || cfg.Auth == config.Auto && s.isExposed()
 	o := clusterOptions(cfg, build, s.apiListener.Addr().String())
 	o.Protected = s.authEnabled
+	o.Backups, o.OnDataReplaced = s.backups, s.onDataReplaced
 	if o.Replication, err = s.peerOptions(ctx); err != nil {
 		return nil, err
 	}

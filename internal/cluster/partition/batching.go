@@ -8,7 +8,7 @@ import (
 // waitForWork blocks until a command arrives, a deadline is due, a scheduling round can run or the partition stops. A
 // received command is appended to batch.
 func (p *Partition) waitForWork(batch []*request, timer *time.Timer) (_ []*request, stopped bool) {
-	rounds := p.rounds.hasQueuedSteps && !p.rounds.roundStalled && !p.rounds.isThrottled()
+	rounds := !p.isPaused && p.rounds.hasQueuedSteps && !p.rounds.roundStalled && !p.rounds.isThrottled()
 	if len(p.deferred) > 0 || rounds && !p.rounds.roundWouldDelayCommands() {
 		select {
 		case <-p.background.Stopping():
@@ -39,9 +39,9 @@ func (p *Partition) waitForWork(batch []*request, timer *time.Timer) (_ []*reque
 
 // isDue reports whether the next deadline has been reached.
 func (p *Partition) isDue() bool {
-	now := p.pinnedAt
+	now := p.clock
 	if !p.pinned {
-		now = p.opts.Now()
+		now += p.opts.Now()
 	}
 	return p.nextDue != 0 && p.nextDue <= now
 }
@@ -51,22 +51,28 @@ func (p *Partition) isDue() bool {
 func (p *Partition) resetTimer(timer *time.Timer) {
 	wait := time.Hour
 	switch {
+	case p.isPaused:
 	case p.rounds.roundStalled && p.rounds.hasQueuedSteps:
 		wait = stallBackoff
 	case p.rounds.hasQueuedSteps && p.rounds.isThrottled():
 		wait = throttleInterval
 		if p.nextDue != 0 && !p.pinned {
-			wait = min(wait, max(0, time.Duration(p.nextDue-p.opts.Now())*time.Millisecond))
+			wait = min(wait, p.untilDue())
 		}
 	case p.nextDue == 0:
 	case p.pinned:
-		if p.nextDue <= p.pinnedAt {
+		if p.nextDue <= p.clock {
 			wait = 0
 		}
 	default:
-		wait = min(wait, max(0, time.Duration(p.nextDue-p.opts.Now())*time.Millisecond))
+		wait = min(wait, p.untilDue())
 	}
 	timer.Reset(wait)
+}
+
+// untilDue returns the time until the next deadline of a running clock. It is at most an hour, so it cannot overflow.
+func (p *Partition) untilDue() time.Duration {
+	return time.Duration(min(max(0, p.nextDue-p.clock-p.opts.Now()), time.Hour.Milliseconds())) * time.Millisecond
 }
 
 // fillBatch appends queued commands in priority order, up to the batch limits.

@@ -28,11 +28,12 @@ func (p *Partition) processLoop() {
 			return
 		}
 		batch = p.deferExpensive(p.registerRequests(p.fillBatch(batch)))
+		p.isPaused = p.pauseRequested.Load()
 		var err error
 		if len(batch) > 0 || !p.rounds.hasQueuedSteps || p.isDue() {
 			err = p.runBatch(&batchRun{batch: batch})
 		}
-		if err == nil && p.rounds.shouldRunRound(len(batch) > 0) {
+		if err == nil && !p.isPaused && p.rounds.shouldRunRound(len(batch) > 0) {
 			if err = p.runBatch(&batchRun{isRound: true}); err != nil {
 				batch = nil // already applied, so its commands must not be reported as not executed
 			}
@@ -126,16 +127,22 @@ func (p *Partition) executeCommands(e *batchRun, tx *engine.Tx) {
 	budget := newTimeSlice(batchTime)
 	own := len(e.batch) - e.claimedPolls
 	for _, r := range e.batch[:own] {
+		if p.isPaused && !r.runsWhilePaused() {
+			tx.Reply(r.id, nil, ErrPaused)
+			continue
+		}
 		executeRequest(tx, r, min(commandTime, max(minCommandTime, budget.remaining())))
 	}
-	if e.ticked = p.nextDue != 0 && p.nextDue <= tx.Now(); e.ticked {
+	if e.ticked = !p.isPaused && p.nextDue != 0 && p.nextDue <= tx.Now(); e.ticked {
 		tx.Scheduler.LimitTime(newTimeSlice(commandTime).hasTime)
 		tx.Process(&engine.Tick{}, engine.Call{Request: tickRequest})
 	}
 	for _, r := range e.batch[own:] { // polls claimed by an earlier attempt
 		executeRequest(tx, r, minCommandTime)
 	}
-	p.servePolls(e, tx)
+	if !p.isPaused {
+		p.servePolls(e, tx)
+	}
 }
 
 func executeRequest(tx *engine.Tx, r *request, within time.Duration) {
@@ -211,7 +218,7 @@ func storeFailure(cause any) error {
 func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) error {
 	out := tx.End()
 	p.rounds.hasQueuedSteps, p.rounds.roundStalled = out.HasQueuedSteps, e.isRound && out.Position == 0
-	p.pinnedAt, p.pinned = tx.PinnedTime()
+	p.clock, p.pinned = tx.Clock()
 	c := &pendingCommit{out: out, isRound: e.isRound, permits: make([]permit, len(e.batch))}
 	for i, r := range e.batch {
 		c.permits[i] = permit{r.priority, r.size, r}

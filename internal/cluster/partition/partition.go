@@ -32,6 +32,8 @@ type Options struct {
 	Expressions          feel.Limits // limits of one FEEL evaluation
 	UniqueBusinessIDs    bool        // see engine.Options
 	GatewayDocumentOrder bool        // see engine.Options
+	UsedKeys             int64       // see engine.Options
+	Paused               bool        // see Partition.SetPaused
 
 	Feed             func(position int64, records []record.Record) error // receives durable records in order
 	Traces           func([]record.Record)                               // receives durable records; must not block
@@ -95,7 +97,8 @@ type Partition struct {
 	nextDue        int64      // next deadline in Unix milliseconds, or 0 if there is none
 	prevLeaderTime int64      // time of the previous leader's last batch, or 0
 	pinned         bool       // whether the clock is pinned
-	pinnedAt       int64      // the pinned time
+	clock          int64      // the pinned time, or the offset from the system clock
+	isPaused       bool       // value of pauseRequested for the current batch
 	deferred       []*request // expensive commands, executed one per batch
 
 	rounds   roundScheduler
@@ -103,6 +106,8 @@ type Partition struct {
 	position atomic.Int64
 	failed   atomic.Pointer[error]
 	stats    Stats
+
+	pauseRequested atomic.Bool
 }
 
 // request is a submitted command and its response callback.
@@ -132,6 +137,7 @@ func Open(o Options) (*Partition, error) {
 			UniqueBusinessIDs:    o.UniqueBusinessIDs,
 			IDPattern:            o.IDPattern,
 			GatewayDocumentOrder: o.GatewayDocumentOrder,
+			UsedKeys:             o.UsedKeys,
 		}),
 		limiter:    newLimiter(o.Lag),
 		commits:    make(chan *pendingCommit, pipelineDepth),
@@ -139,6 +145,7 @@ func Open(o Options) (*Partition, error) {
 		rounds:     roundScheduler{synced: make(chan struct{}, 1)},
 		waiting:    map[uint64]*request{},
 	}
+	p.pauseRequested.Store(o.Paused)
 	for i := range p.queues {
 		p.queues[i] = make(chan *request, queueCapacity)
 	}
@@ -151,7 +158,7 @@ func Open(o Options) (*Partition, error) {
 	err := o.Journal.View(o.Number, func(tx *state.Tx) {
 		meta := tx.Meta()
 		p.position.Store(meta.Position)
-		p.pinnedAt, p.pinned, p.rounds.hasQueuedSteps = meta.ClockPin, meta.ClockPinned, meta.WaitingQueues > 0
+		p.clock, p.pinned, p.rounds.hasQueuedSteps = meta.Clock, meta.ClockPinned, meta.WaitingQueues > 0
 		tx.EachDue(math.MinInt64, func(d state.Due) bool { p.nextDue = d.At; return false })
 		pending = tx.Outbox.Pending()
 	})

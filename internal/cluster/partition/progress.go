@@ -31,6 +31,9 @@ func (s *StepProgress) Wait(ctx context.Context, stop <-chan struct{}) error {
 
 // WaitScheduled blocks until the queued steps of all commands acknowledged before the call have had a time slice.
 func (p *Partition) WaitScheduled(ctx context.Context) error {
+	if p.pauseRequested.Load() { // no steps run
+		return p.Err()
+	}
 	if err := p.progress.Wait(ctx, p.background.Stopping()); err != nil {
 		return err
 	}

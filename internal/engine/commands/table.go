@@ -263,6 +263,7 @@ var table = indexByType(
 		return Traits{Operation: "resetClock", Route: Route{To: AllPartitions}}
 	}, func(*engine.Tx, *engine.ResetClock) []identity.Subject { return wildcardSubject }),
 
+	command(func(*engine.OffsetClock) Traits { return Traits{Route: Route{To: AllPartitions}} }, nil),
 	command(func(*engine.Purge) Traits { return Traits{Route: Route{To: AllPartitions}} }, nil),
 	command(func(*engine.ReturnJobs) Traits { return Traits{} }, nil),
 	command(func(*engine.CheckIdle) Traits { return Traits{} }, nil),

@@ -10,7 +10,7 @@ import (
 type Meta struct {
 	LastKey       int64 // counter of the last generated key
 	Position      int64 // position of the last transaction
-	ClockPin      int64 // pinned time in Unix milliseconds
+	Clock         int64 // milliseconds: the Unix time if ClockPinned, otherwise the offset from the system clock
 	ClockPinned   bool
 	LastTicket    int64 // last scheduler ticket issued
 	WaitingQueues int64 // number of step queues that hold a ticket
@@ -23,13 +23,21 @@ type Meta struct {
 func (m *Meta) Fields(c *codec.Codec) {
 	c.Int64(&m.LastKey)
 	c.Int64(&m.Position)
-	c.Int64(&m.ClockPin)
+	c.Int64(&m.Clock)
 	c.Bool(&m.ClockPinned)
 	c.Int64(&m.LastTicket)
 	c.Int64(&m.WaitingQueues)
 	c.Int64(&m.Stopped)
 	c.Int64(&m.DeadLetters)
 	c.Int64(&m.Suspensions)
+}
+
+// Now returns the partition's time at the given system time, both in Unix milliseconds.
+func (m *Meta) Now(system int64) int64 {
+	if m.ClockPinned {
+		return m.Clock
+	}
+	return system + m.Clock
 }
 
 // Meta returns the partition's counters and clock.

@@ -10,6 +10,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
+
+	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
 // Admission limits.
@@ -45,6 +47,11 @@ func newAdmission(g *Gateway) *admission {
 
 // admit acquires a call slot and authenticates the caller. The returned function frees the slot.
 func (d *admission) admit(ctx context.Context) (release func(), err error) {
+	for _, id := range metadata.ValueFromIncomingContext(ctx, "camunda-physical-tenant") {
+		if err := local.CheckPhysicalTenant(id); err != nil {
+			return nil, status.Error(codes.NotFound, err.Error())
+		}
+	}
 	select {
 	case d.calls <- struct{}{}:
 	default:

@@ -32,12 +32,6 @@ func registerStoredBackupRoutes(mux *http.ServeMux, repository *backup.Repositor
 	}
 	b := backupEndpoints{repository, backup.Runtime, "/actuator/backupRuntime"}
 	mux.Handle("GET "+b.path+"/state", b.handler(b.state))
-	// Camunda 8 backup scripts pause exporting, which Tutti does not need. They expect a 200 whose body has status 204.
-	for _, path := range []string{"pause", "resume"} {
-		mux.HandleFunc("POST /actuator/exporting/"+path, func(w http.ResponseWriter, _ *http.Request) {
-			writeJSON(w, http.StatusOK, map[string]any{"status": http.StatusNoContent, "body": nil, "contentType": nil})
-		})
-	}
 }
 
 // BackupMetrics registers a gauge with the start time of the latest completed backup.
@@ -189,23 +183,14 @@ func (b backupEndpoints) get(r *http.Request) (int, any, error) {
 // state returns the latest completed backup for each partition. Ranges are always empty, because backups are snapshots.
 func (b backupEndpoints) state(*http.Request) (int, any, error) {
 	states := []any{}
-	for _, i := range b.repository.List(b.part) {
-		if i.State != backup.Completed {
-			continue
-		}
-		kind := "MANUAL_BACKUP"
-		if i.Scheduled {
-			kind = "SCHEDULED_BACKUP"
-		}
-		for n := int32(1); n <= i.Partitions; n++ {
-			states = append(states, map[string]any{
-				"checkpointId":        i.ID,
-				"partitionId":         n,
-				"checkpointType":      kind,
-				"checkpointTimestamp": i.CreatedAt,
-			})
-		}
-		break
+	i := b.repository.State()
+	for n := int32(1); n <= i.Partitions; n++ {
+		states = append(states, map[string]any{
+			"checkpointId":        i.ID,
+			"partitionId":         n,
+			"checkpointType":      i.Kind(),
+			"checkpointTimestamp": i.CreatedAt,
+		})
 	}
 	return http.StatusOK, map[string]any{"checkpointStates": states, "backupStates": states, "ranges": []any{}}, nil
 }

@@ -71,7 +71,6 @@ func TestCamundaBackupEndpoints(t *testing.T) {
 		}
 	}
 	expect("GET", "backupRuntime/state", "", 200, `"backupStates":[]`)
-	expect("POST", "exporting/pause?soft=true", "", 200, `"status":204`)
 	expect("POST", "backupHistory", `{"backupId": 100}`, 200, `"scheduledSnapshots":["backup-100.tar"]`)
 	expect("GET", "backupHistory/100", "", 200, `"backupId":100`, `"state":"IN_PROGRESS"`, `"failureReason":null`)
 	finished("backupHistory/100")
@@ -83,7 +82,6 @@ func TestCamundaBackupEndpoints(t *testing.T) {
 		`"createdAt":"`)
 	expect("GET", "backupRuntime/state", "", 200, `"backupStates":[{"checkpointId":100,`, `"MANUAL_BACKUP"`,
 		`"partitionId":2`, `"ranges":[]`)
-	expect("POST", "exporting/resume", "", 200, `"status":204`)
 
 	expect("POST", "backupRuntime", `{"backupId": 100}`, 409, `"message"`)
 	expect("POST", "backupHistory", `{"backupId": 100}`, 400, `"message"`)

@@ -5,24 +5,34 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"time"
 )
 
 // Broker describes a cluster node. The name follows Camunda 8's management API.
 type Broker struct {
 	ID         int32   `json:"id"`
-	State      string  `json:"state"` // ACTIVE, SILENT
-	Address    string  `json:"address"`
+	State      string  `json:"state"`   // ACTIVE, SILENT
+	Address    string  `json:"address"` // for other nodes; empty on a single node
 	API        string  `json:"api"`
 	Version    string  `json:"version"`
 	Partitions []int32 `json:"leads"`
 	Behind     uint64  `json:"behind"` // replication lag in log entries
 }
 
+// Change is a completed change of the cluster.
+type Change struct {
+	ID          int64     `json:"id"`
+	Status      string    `json:"status"`
+	StartedAt   time.Time `json:"startedAt"`
+	CompletedAt time.Time `json:"completedAt"`
+}
+
 // Cluster provides the cluster operations of the management API.
 type Cluster interface {
-	// Brokers returns the nodes, or none for a single-node server. If this node cannot work with the cluster, problem
-	// gives the reason.
+	// Brokers returns the nodes. If this node cannot work with the cluster, problem gives the reason.
 	Brokers(context.Context) (all []Broker, problem string, err error)
+	// LastChange returns the last purge, restore or mode change. Its id is 0 if there was none.
+	LastChange() Change
 	Move(ctx context.Context, partition, node int32) error
 	Dismiss(ctx context.Context, node int32) error
 }
@@ -36,6 +46,9 @@ func registerClusterRoutes(mux *http.ServeMux, c Cluster) {
 			return
 		}
 		response := map[string]any{"brokers": brokers}
+		if change := c.LastChange(); change.ID != 0 {
+			response["lastChange"] = change
+		}
 		if problem != "" {
 			response["problem"] = problem
 		}

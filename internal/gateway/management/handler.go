@@ -23,6 +23,9 @@ type Sources struct {
 	Repository *backup.Repository // stored backups; nil if no backup directory is configured
 	Cluster    Cluster            // optional
 	Pprof      bool               // serve /debug/pprof
+
+	Control       func() (Control, error) // fails while the server starts or stops; required with Cluster
+	TestEndpoints bool                    // allow clock changes and purge
 }
 
 // Handler serves the management paths.
@@ -43,6 +46,7 @@ func Handler(from Sources) http.Handler {
 	registerStoredBackupRoutes(mux, from.Repository)
 	if from.Cluster != nil {
 		registerClusterRoutes(mux, from.Cluster)
+		registerControlRoutes(mux, from)
 	}
 	if from.Pprof {
 		mux.HandleFunc("GET /debug/pprof/", pprof.Index)
@@ -62,7 +66,7 @@ func Handler(from Sources) http.Handler {
 // indexLinks returns the endpoint links for GET /actuator.
 func indexLinks(pprof bool) map[string]any {
 	paths := []string{"health", "health/liveness", "health/readiness", "health/startup", "info", "loggers", "prometheus",
-		"backup", "backupRuntime", "backupHistory"}
+		"backup", "backupRuntime", "backupHistory", "clock", "cluster"}
 	sort.Strings(paths)
 	links := map[string]any{"self": map[string]string{"href": "/actuator"}}
 	for _, path := range paths {

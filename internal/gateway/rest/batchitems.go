@@ -157,6 +157,10 @@ func (bh batchHandlers) continueSearch(s *itemSearch) {
 		ctx = context.WithValue(ctx, requestKey{}, requestInfo{principal: s.Who, tenant: s.Tenant})
 		for s.Query.Page.After != "" {
 			if err := bh.addNextPageWithRetry(ctx, s); err != nil {
+				if p, ok := errors.AsType[*Problem](err); ok && p.Status >= http.StatusServiceUnavailable && ctx.Err() == nil &&
+					bh.api.options.Maintenance.State().Recovering {
+					continue // the mode can last longer than itemPageTimeout
+				}
 				if ctx.Err() == nil {
 					bh.api.options.Logger.Warn("The item search of a batch operation failed.", "batchOperation", s.batch, "error", err)
 					bh.abandon(ctx, s.batch)

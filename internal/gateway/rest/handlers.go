@@ -11,6 +11,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/cluster/maintenance"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
@@ -42,6 +43,8 @@ type APIOptions struct {
 	Provider        *oidc.Provider // nil means password authentication
 	Logger          *slog.Logger
 	Tenants         bool // multi-tenancy is enabled
+
+	Maintenance *maintenance.Controller // the default keeps its state in memory and has no backups
 }
 
 // NewAPI returns the API of a cluster.
@@ -54,6 +57,12 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 	}
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
+	}
+	if o.Maintenance == nil {
+		replicated, _ := c.Role()
+		o.Maintenance = maintenance.New(maintenance.Options{
+			Replicated: replicated, Logger: o.Logger, SetRecovering: c.SetRecovering,
+		})
 	}
 	reader := search.NewReader(c.Store(), o.RequestTimeout)
 	return &API{
@@ -140,6 +149,14 @@ func commandProblem(err error) error {
 		Detail: "The command was not executed because its partition stopped after a storage failure: " + err.Error()}
 }
 
+// StatusOf returns the HTTP status of a rejection, and 500 for other errors.
+func StatusOf(err error) int {
+	if r, ok := errors.AsType[*engine.Rejection](err); ok {
+		return statusByCode[r.Code]
+	}
+	return http.StatusInternalServerError
+}
+
 var statusByCode = map[engine.Code]int{
 	engine.InvalidArgument:   http.StatusBadRequest,
 	engine.NotFound:          http.StatusNotFound,
@@ -148,5 +165,6 @@ var statusByCode = map[engine.Code]int{
 	engine.Forbidden:         http.StatusForbidden,
 	engine.ProcessingError:   http.StatusInternalServerError,
 	engine.ResourceExhausted: http.StatusServiceUnavailable,
+	engine.Unavailable:       http.StatusServiceUnavailable,
 	engine.DeadlineExceeded:  http.StatusGatewayTimeout,
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -140,11 +141,8 @@ func searchProblem(err error) error {
 	return err
 }
 
-// maxTimestamp is the end of the year 9999 in Unix milliseconds. Clients cannot parse later times.
-var maxTimestamp = time.Date(9999, time.December, 31, 23, 59, 59, 999_000_000, time.UTC).UnixMilli()
-
-// toTime converts Unix milliseconds to UTC, capped at maxTimestamp.
-func toTime(millis int64) time.Time { return time.UnixMilli(min(millis, maxTimestamp)).UTC() }
+// toTime converts Unix milliseconds to UTC, capped at cluster.MaxTime.
+func toTime(millis int64) time.Time { return time.UnixMilli(min(millis, cluster.MaxTime)).UTC() }
 
 // optionalTime is like toTime, but 0 is absent.
 func optionalTime(millis int64) contract.Opt[time.Time] {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
@@ -15,7 +16,7 @@ import (
 // registerSystem sets the handlers for the clock, status, topology, license and configuration.
 func (a *API) registerSystem(h *contract.Handlers) {
 	h.PinClock = func(ctx context.Context, in *contract.PinClockInput) error {
-		if at := in.Body.Timestamp; at < 0 || at > maxTimestamp {
+		if at := in.Body.Timestamp; at < 0 || at > cluster.MaxTime {
 			return invalidField("timestamp", "must be a time from 1970 to 9999 in milliseconds, but is "+
 				strconv.FormatInt(at, 10))
 		}
@@ -77,6 +78,10 @@ func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*cont
 	if nodes := a.cluster.Nodes(ctx); nodes != nil {
 		return a.clusterTopology(nodes), nil
 	}
+	control, partitionState := a.options.Maintenance.State(), contract.PartitionStateActive
+	if control.Recovering {
+		partitionState = contract.PartitionStateRecovering
+	}
 	broker := contract.BrokerInfo{
 		BrokerID: "0",
 		Host:     a.options.Host,
@@ -92,7 +97,7 @@ func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*cont
 			PartitionID: p.Number,
 			Role:        contract.PartitionRoleLeader,
 			Health:      health,
-			State:       contract.PartitionStateActive,
+			State:       partitionState,
 		})
 	}
 	return &contract.TopologyResponse{
@@ -101,7 +106,10 @@ func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*cont
 		ReplicationFactor:     1,
 		PartitionsCount:       int32(len(broker.Partitions)),
 		GatewayVersion:        Version(a.options.Version),
-		LastCompletedChangeID: "-1",
+		LastCompletedChangeID: formatChangeID(control.LastChange.ID),
 		ClusterID:             contract.Some(a.cluster.ID()),
 	}, nil
 }
+
+// formatChangeID returns the API's form of a change id, in which -1 means none.
+func formatChangeID(id int64) string { return strconv.FormatInt(cmp.Or(id, -1), 10) }

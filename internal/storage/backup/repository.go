@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -62,6 +63,14 @@ type Info struct {
 	Scheduled  bool      `json:"scheduled,omitzero"` // started by the schedule
 }
 
+// Kind returns the checkpoint type that Camunda 8's backup API reports.
+func (i Info) Kind() string {
+	if i.Scheduled {
+		return "SCHEDULED_BACKUP"
+	}
+	return "MANUAL_BACKUP"
+}
+
 // File returns the file name of the archive.
 func (i Info) File() string { return fmt.Sprintf("backup-%d.tar", i.ID) }
 
@@ -85,6 +94,8 @@ type Repository struct {
 	backups    map[int64]*Info
 	runMu      sync.Mutex // held while a backup is written
 	background *service.Group
+
+	isStateCleared bool // see ClearState; guarded by mu
 }
 
 // OpenRepository locks and opens a backup directory. Backups that were left in progress are marked as failed.
@@ -92,15 +103,28 @@ func OpenRepository(o Options) (*Repository, error) {
 	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("cannot create the backup directory: %w", err)
 	}
-	files, err := filepath.Glob(filepath.Join(o.Dir, "backup-*.json"))
+	unlock, err := lockDir(o.Dir, o.Logger)
 	if err != nil {
 		return nil, err
 	}
-	s := &Repository{opts: o, backups: map[int64]*Info{}}
-	if s.unlockDir, err = lockDir(o.Dir, o.Logger); err != nil {
+	s := &Repository{opts: o, unlockDir: unlock, backups: map[int64]*Info{}, background: service.NewGroup()}
+	if err := s.Sync(); err != nil {
+		s.Close()
 		return nil, err
 	}
-	s.background = service.NewGroup()
+	return s, nil
+}
+
+// Sync reads the backup directory again, so that backups that were copied into it or removed from it take effect.
+func (s *Repository) Sync() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	files, err := filepath.Glob(filepath.Join(s.opts.Dir, "backup-*.json"))
+	if err != nil {
+		return err
+	}
+	s.isStateCleared = false
+	maps.DeleteFunc(s.backups, func(_ int64, i *Info) bool { return i.State != InProgress })
 	for _, file := range files {
 		i := new(Info)
 		text, err := os.ReadFile(file)
@@ -108,7 +132,10 @@ func OpenRepository(o Options) (*Repository, error) {
 			err = json.Unmarshal(text, i)
 		}
 		if err != nil || i.ID <= 0 {
-			o.Logger.Warn("Skipping a backup with an unreadable status file.", "file", file, "error", err)
+			s.opts.Logger.Warn("Skipping a backup with an unreadable status file.", "file", file, "error", err)
+			continue
+		}
+		if s.backups[i.ID] != nil { // it is being written
 			continue
 		}
 		s.backups[i.ID] = i
@@ -116,7 +143,32 @@ func OpenRepository(o Options) (*Repository, error) {
 			s.finish(i, errors.New("the server exited before the backup completed"))
 		}
 	}
-	return s, nil
+	return nil
+}
+
+// ClearState makes State report no backup until the next Sync or completed backup. It deletes no backup.
+func (s *Repository) ClearState() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.isStateCleared = true
+}
+
+// State returns the completed runtime backup with the highest id, or the zero Info.
+func (s *Repository) State() Info {
+	list := s.List(Runtime)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, i := range list {
+		if i.State == Completed && !s.isStateCleared {
+			return i
+		}
+	}
+	return Info{}
+}
+
+// OpenArchive opens the archive of a backup.
+func (s *Repository) OpenArchive(i Info) (io.ReadCloser, error) {
+	return os.Open(filepath.Join(s.opts.Dir, i.File()))
 }
 
 // Close cancels unfinished backups, marks them as failed and unlocks the directory.
@@ -128,8 +180,8 @@ func (s *Repository) Close() {
 	s.unlockDir()
 }
 
-// Begin starts a backup in the background and returns its id. If id is 0, an id is generated. Ids must increase within
-// a part. Requesting the other part of an existing backup replaces its archive with a newer snapshot.
+// Begin starts a backup in the background and returns its id. If id is 0, an id is generated. Runtime ids must
+// increase. Requesting the other part of an existing backup replaces its archive with a newer snapshot.
 func (s *Repository) Begin(part Part, id int64) (int64, error) { return s.begin(part, id, false) }
 
 func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
@@ -154,10 +206,10 @@ func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
 		return 0, fmt.Errorf("%w: %d backups are in progress; wait for them to finish", ErrBusy, waiting)
 	case id == 0:
 		id = max(time.Now().UnixMilli(), last+1)
-	case id <= newest:
+	case part == Runtime && id <= newest:
 		return 0, fmt.Errorf("%w: backup %d exists; use an id greater than %d", ErrIDConflict, newest, newest)
-	case i != nil && i.State == InProgress:
-		return 0, fmt.Errorf("%w: backup %d is in progress; wait for it to finish", ErrBusy, id)
+	case i != nil && slices.Contains(i.Parts, part):
+		return 0, fmt.Errorf("%w: backup %d exists; use another id", ErrIDConflict, id)
 	}
 	next := &Info{
 		ID:         id,
@@ -183,11 +235,20 @@ func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
 func (s *Repository) run(i *Info) {
 	s.runMu.Lock()
 	defer s.runMu.Unlock()
+	s.mu.Lock()
+	isSuperseded := s.backups[i.ID] != i
+	s.mu.Unlock()
+	if isSuperseded {
+		return
+	}
 	s.deleteExpired() // frees disk space first
 	size, err := s.write(i)
 	s.mu.Lock()
 	i.Bytes = size
-	s.finish(i, err)
+	if s.backups[i.ID] == i { // otherwise the other part was requested meanwhile, and its run records the result
+		s.finish(i, err)
+		s.isStateCleared = s.isStateCleared && err != nil
+	}
 	s.mu.Unlock()
 	if err != nil {
 		s.opts.Logger.Error("Backup failed.", "id", i.ID, "error", err)

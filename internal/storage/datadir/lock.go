@@ -77,7 +77,10 @@ func checkContent(dir string) error {
 			others = append(others, name)
 		}
 	}
+	control, _ := readControl(dir) // an unreadable file counts as unrelated
 	switch {
+	case control.Pending != "", control.LastChange.ID > 0 && !history: // a purge or online restore was interrupted
+		return nil
 	case copied && begins: // a complete snapshot from another node is ready to be installed
 		return nil
 	case restoring:

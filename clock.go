@@ -1,0 +1,56 @@
+package tutti
+
+import (
+	"context"
+	"time"
+
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/engine"
+)
+
+// Now returns the cluster time, by which timers fire.
+func (c *Cluster) Now(ctx context.Context) (now time.Time, err error) {
+	err = c.withNode(ctx, func(node *cluster.Cluster) error {
+		err := node.WaitApplied(ctx)
+		now = time.UnixMilli(node.Now())
+		return err
+	})
+	return now, err
+}
+
+// AdvanceClock adds milliseconds, which may be negative, to the cluster time and waits until the due timers have fired.
+// A running clock keeps running, and a pinned clock stays pinned. The change survives a restart.
+func (c *Cluster) AdvanceClock(ctx context.Context, millis int64) error {
+	return c.withNode(ctx, func(node *cluster.Cluster) error { return node.AdvanceClock(ctx, millis) })
+}
+
+// PinClock stops the cluster's clock at a time and waits until the due timers have fired.
+func (c *Cluster) PinClock(ctx context.Context, at time.Time) error {
+	if at.After(time.UnixMilli(cluster.MaxTime)) {
+		return engine.Reject(engine.InvalidArgument, "The clock cannot be pinned after 9999, but the year is %d.", at.Year())
+	}
+	return c.setClock(ctx, &engine.PinClock{At: at.UnixMilli()})
+}
+
+// ResetClock makes the cluster follow the system clock again and waits until the due timers have fired.
+func (c *Cluster) ResetClock(ctx context.Context) error {
+	return c.setClock(ctx, &engine.OffsetClock{})
+}
+
+func (c *Cluster) setClock(ctx context.Context, cmd engine.Command) error {
+	return c.withNode(ctx, func(node *cluster.Cluster) error {
+		_, err := node.Execute(ctx, identity.Principal{}, cmd)
+		return err
+	})
+}
+
+// withNode admits use like a request, so that it waits for a running purge or restore.
+func (c *Cluster) withNode(ctx context.Context, use func(*cluster.Cluster) error) error {
+	g, rejection := c.enter(ctx)
+	if rejection != nil {
+		return rejection
+	}
+	defer g.gate.inFlight.Done()
+	return use(g.inner)
+}

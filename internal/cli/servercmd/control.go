@@ -1,0 +1,56 @@
+package servercmd
+
+import (
+	"github.com/tutti-io/tutti"
+	"github.com/tutti-io/tutti/internal/gateway/management"
+	"github.com/tutti-io/tutti/internal/gateway/rest"
+)
+
+// clusterControl implements management.Control.
+type clusterControl struct {
+	*tutti.Cluster
+	isReplicated bool
+}
+
+func (s *server) control() (management.Control, error) {
+	state, c := s.lifecycle.get()
+	if state != serving {
+		return nil, errNotServing
+	}
+	return clusterControl{c, len(s.cfg.Peers) > 0}, nil
+}
+
+func (c clusterControl) Purge(dryRun bool) (int64, error) { return c.Maintenance().Purge(dryRun) }
+
+// SetExportingStatus does nothing in a multi-node cluster, which has neither exporters nor a shared status, so that
+// backup scripts for the management port work there too.
+func (c clusterControl) SetExportingStatus(status string) error {
+	if c.isReplicated {
+		return nil
+	}
+	return c.Maintenance().SetExportingStatus(status)
+}
+
+func (clusterControl) StatusOf(err error) int { return rest.StatusOf(err) }
+
+// LastChange implements management.Cluster.
+func (s *server) LastChange() management.Change {
+	_, c := s.lifecycle.get()
+	last := c.Maintenance().State().LastChange
+	return management.Change{ID: last.ID, Status: "COMPLETED", StartedAt: last.StartedAt, CompletedAt: last.CompletedAt}
+}
+
+// onDataReplaced repeats, after a purge or restore, what the server does with its data at startup.
+func (s *server) onDataReplaced() error {
+	if s.connectors != nil {
+		s.connectors.ClearCaches()
+	}
+	s.setupMu.Lock()
+	defer s.setupMu.Unlock()
+	s.setupHint = ""
+	err := s.bootstrapIdentity()
+	if s.setupHint != "" && s.keyFile != "" {
+		s.logSetupKeyFile()
+	}
+	return err
+}
