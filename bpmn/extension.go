@@ -123,10 +123,13 @@ func (b *builder) checkLength(n *node, what string, x Expression) {
 }
 
 // headers reads the custom headers, skipping those with an empty key or value.
-func (b *builder) headers(n *node) []Header {
+func (b *builder) headers(n *node) []Header { return b.headerList(extension(n, "taskHeaders")) }
+
+// headerList reads a zeebe:taskHeaders element, which may be nil.
+func (b *builder) headerList(n *node) []Header {
 	var out []Header
 	seen := map[string]bool{}
-	eachZeebeChild(extension(n, "taskHeaders"), "header", func(c *node) {
+	eachZeebeChild(n, "header", func(c *node) {
 		h := Header{c.attr("key"), c.attr("value")}
 		if seen[h.Key] && h.Key != "" {
 			b.addf(c, "the header '%s' is given twice", clip(h.Key))
@@ -218,6 +221,7 @@ func (b *builder) listeners(n *node, want func(ListenerEvent) bool) []Listener {
 		}
 		l.Type = b.requiredExpression(c, "type", c.attr("type"), staticOrFEEL)
 		l.Retries = b.retries(c)
+		l.Headers = b.headerList(c.childIn(spaceZeebe, "taskHeaders"))
 		b.checkLength(c, "type", l.Type)
 		for _, other := range out {
 			if other.Event == l.Event && other.Type.Source == l.Type.Source {

@@ -63,7 +63,8 @@ func checkZeebeElement(n *node, warnings *problems) bool {
 		warnings.addf(n, "the extension is unknown and has no effect; check its spelling")
 		return false
 	}
-	if parent := cmp.Or(known.parent, "extensionElements"); n.parent.name != parent {
+	isListenerHeaders := n.name == "taskHeaders" && n.parent.name == "executionListener"
+	if parent := cmp.Or(known.parent, "extensionElements"); n.parent.name != parent && !isListenerHeaders {
 		warnings.addf(n, "the extension has no effect here; move it into <%s>", parent)
 		return false
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"regexp"
 	"strings"
 )
 
@@ -15,6 +16,7 @@ var (
 	ErrForbidden            = errors.New("permission denied")               // 403
 	ErrNotFound             = errors.New("not found")                       // 404
 	ErrConflict             = errors.New("conflict with the current state") // 409
+	ErrSuspended            = errors.New("the instance is suspended")       // a 409 that lasts until it is resumed
 	ErrUnsupportedMediaType = errors.New("unsupported media type")          // 415
 	ErrInternal             = errors.New("internal server error")           // 500
 	ErrNotImplemented       = errors.New("not implemented")                 // 501
@@ -39,6 +41,9 @@ var errorsByStatus = map[int]error{
 	http.StatusServiceUnavailable:   ErrUnavailable,
 	http.StatusGatewayTimeout:       ErrTimeout,
 }
+
+// suspendedDetail matches the detail of a 409 for a suspended process instance.
+var suspendedDetail = regexp.MustCompile(`(?i)process instance [^.]*is suspended`)
 
 // resourceExhausted is the title of a 503 that rejects a request unexecuted because of overload.
 const resourceExhausted = "RESOURCE_EXHAUSTED"
@@ -95,6 +100,9 @@ func writeSubject(b *strings.Builder, phrase, subject string) {
 func (f *APIError) Is(target error) bool {
 	if target == ErrBackpressure {
 		return f.isBackpressure()
+	}
+	if target == ErrSuspended { // the API has no code for it
+		return f.Status == http.StatusConflict && suspendedDetail.MatchString(f.Problem.Detail)
 	}
 	sentinel := errorsByStatus[f.Status]
 	return sentinel != nil && target == sentinel

@@ -42,6 +42,20 @@ func (c *Client) Cancel(ctx context.Context, instance ProcessInstanceKey, opts .
 	return c.CancelProcessInstance(ctx, instance, CancelProcessInstanceRequest{}, opts...)
 }
 
+// Suspend pauses a process instance until it is resumed. Its parent and children keep running.
+//
+// It calls [Client.SuspendProcessInstance]. API errors have the type [*SuspendProcessInstanceError].
+func (c *Client) Suspend(ctx context.Context, instance ProcessInstanceKey, opts ...CallOption) error {
+	return c.SuspendProcessInstance(ctx, instance, SuspendProcessInstanceRequest{}, opts...)
+}
+
+// Resume continues a suspended process instance.
+//
+// It calls [Client.ResumeProcessInstance]. API errors have the type [*ResumeProcessInstanceError].
+func (c *Client) Resume(ctx context.Context, instance ProcessInstanceKey, opts ...CallOption) error {
+	return c.ResumeProcessInstance(ctx, instance, ResumeProcessInstanceRequest{}, opts...)
+}
+
 // Variables returns the variables in the root scope of a process instance.
 //
 // It calls [Client.SearchVariables]. API errors have the type [*SearchVariablesError].

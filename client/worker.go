@@ -306,6 +306,12 @@ func (w *Worker) reportOutcome(ctx context.Context, job *Job, variables Object, 
 		}
 	}
 	w.lost.Add(1)
+	if errors.Is(sendErr, ErrSuspended) {
+		w.client.log.LogAttrs(ctx, slog.LevelInfo, "the job's process instance is suspended; the job will be activated "+
+			"again after its timeout and the resumption",
+			slog.String("type", w.jobType), slog.String("job", string(job.JobKey)))
+		return
+	}
 	w.client.log.LogAttrs(ctx, slog.LevelWarn,
 		"reporting the job outcome failed; the job will time out and be activated again", slog.String("type", w.jobType),
 		slog.String("job", string(job.JobKey)), slog.Any("error", sendErr))
@@ -319,6 +325,7 @@ func (w *Worker) notifyHandlerError(ctx context.Context, job *Job, err error) {
 	var thrown *BPMNError
 	switch {
 	case err == nil:
+	case errors.Is(err, ErrSuspended) && job.state.Load() == jobReported: // from the handler's own report
 	case w.options.onError != nil:
 		w.options.onError(job, err)
 	case !errors.Is(err, ErrLeaveJob) && !errors.As(err, &thrown):
@@ -379,7 +386,7 @@ func (w *Worker) extendLock(ctx context.Context, job *Job, timeout time.Duration
 	timeoutCtx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	err := job.Extend(timeoutCtx, w.options.timeout)
-	lost := errors.Is(err, ErrNotFound) || errors.Is(err, ErrConflict) ||
+	lost := errors.Is(err, ErrNotFound) || errors.Is(err, ErrConflict) && !errors.Is(err, ErrSuspended) ||
 		err != nil && w.client.now().After(job.LockedUntil())
 	if lost && job.state.Load() == jobOpen {
 		job.cancel(ErrJobLost)

@@ -82,6 +82,26 @@ func (i *Instance) Cancel() {
 	i.c.WaitIdle()
 }
 
+// Suspend pauses a process instance until it is resumed. Its parent and children keep running.
+func (i *Instance) Suspend() *Instance {
+	i.c.t.Helper()
+	if err := i.c.client.Suspend(i.c.ctx, i.key); err != nil {
+		i.c.t.Fatalf("suspending %s: %v", i, err)
+	}
+	i.c.WaitIdle()
+	return i
+}
+
+// Resume continues a suspended process instance.
+func (i *Instance) Resume() *Instance {
+	i.c.t.Helper()
+	if err := i.c.client.Resume(i.c.ctx, i.key); err != nil {
+		i.c.t.Fatalf("resuming %s: %v", i, err)
+	}
+	i.c.WaitIdle()
+	return i
+}
+
 // SetVariables sets variables of the instance, as an operator does before an incident is resolved.
 func (i *Instance) SetVariables(variables any) *Instance {
 	i.c.t.Helper()
@@ -103,6 +123,12 @@ func (i *Instance) fail(format string, args ...any) *Instance {
 func (i *Instance) IsActive() *Instance {
 	i.c.t.Helper()
 	return i.assertState(client.ProcessInstanceActive)
+}
+
+// IsSuspended asserts that the instance is suspended.
+func (i *Instance) IsSuspended() *Instance {
+	i.c.t.Helper()
+	return i.assertState(client.ProcessInstanceSuspended)
 }
 
 // IsCompleted asserts that the instance has completed.

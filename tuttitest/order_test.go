@@ -80,6 +80,7 @@ func TestManualJobCompletion(t *testing.T) {
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-22", "amount": 50}).WaitsOnlyAt("charge")
 	order.Element("charge").HasVariable("toPay", 37.5)
 	job := order.Job("charge").HasType("charge").HasHeader("currency", "EUR").HasRetries(2)
+	order.Suspend().IsSuspended().WaitsOnlyAt("charge").Resume().IsActive()
 	job.Fail("a first try")
 	order.Job("charge").HasRetries(1).Complete(tuttitest.Vars{"paid": true})
 	order.HasIncidentAt("ship").HasType(client.IncidentErrorTypeCalledElementError)

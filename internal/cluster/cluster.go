@@ -77,6 +77,7 @@ type Cluster struct {
 	jobs        jobPoller
 	directory   atomic.Pointer[identity.Directory]
 	accessCache accessCache
+	onSearches  atomic.Pointer[func([]int64)]
 	roundRobin  atomic.Uint32
 	snapshots   snapshotter
 	background  *service.Group
@@ -197,6 +198,7 @@ func (c *Cluster) openPartition(s *partitionHandle, epoch int64) (*partition.Par
 		Lag:                  c.store.Lag,
 		CheckSpace:           c.checkDiskSpace,
 		Deliver:              c.relays[s.number-1].send,
+		OnBatchSearches:      c.startBatchSearches,
 		ClaimPolls:           c.jobs.claimPolls,
 	}
 	if c.opts.Traces != nil {

@@ -32,6 +32,16 @@ func (c *Cluster) BatchSearches() (all []batchop.PendingSearch, err error) {
 	return all, err
 }
 
+// OnBatchSearches sets the function that starts the item searches of batch operations that the engine itself creates.
+// It is called in the background on the leader of partition 1.
+func (c *Cluster) OnBatchSearches(run func(keys []int64)) { c.onSearches.Store(&run) }
+
+func (c *Cluster) startBatchSearches(keys []int64) {
+	if run := c.onSearches.Load(); run != nil {
+		c.RunInBackground(func(context.Context) { (*run)(keys) })
+	}
+}
+
 // Execute routes a command to its partition, which authorizes and executes it, and returns the response. Each command
 // documents its response type. Rejections are returned as *engine.Rejection. If ctx ends first, the command may still
 // be executed.

@@ -22,10 +22,11 @@ type IdleState struct {
 // passes find the same positions, all partitions were idle between them.
 func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
 	var before []int64
-	if err := c.tasks.wait(ctx); err != nil {
-		return IdleState{}, err
-	}
 	for idle := (IdleState{}); ; {
+		tasks := c.tasks.started.Load() // partitions and tasks can start further tasks
+		if err := c.tasks.wait(ctx); err != nil {
+			return idle, err
+		}
 		idle.NextDue = 0
 		positions := make([]int64, 0, len(c.partitions))
 		for _, p := range c.partitions {
@@ -35,7 +36,7 @@ func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
 			}
 			positions = append(positions, position)
 		}
-		if len(c.partitions) == 1 || slices.Equal(positions, before) {
+		if tasks == c.tasks.started.Load() && (len(c.partitions) == 1 || slices.Equal(positions, before)) {
 			return idle, nil
 		}
 		before = positions

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/tutti-io/tutti/internal/service"
 )
@@ -18,6 +19,8 @@ func (c *Cluster) RunInBackground(task func(context.Context)) bool {
 type taskSet struct {
 	mu   sync.Mutex
 	done []chan struct{} // one per task, closed when it returns
+
+	started atomic.Int64 // number of tasks so far
 }
 
 // start runs task in group and reports whether the group accepted it.
@@ -30,6 +33,7 @@ func (s *taskSet) start(group *service.Group, task func(context.Context)) bool {
 		task(group.Context())
 	})
 	if started {
+		s.started.Add(1)
 		s.done = append(slices.DeleteFunc(s.done, isClosed), done)
 	}
 	return started

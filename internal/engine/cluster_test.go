@@ -349,6 +349,10 @@ func (tc *testCluster) leftovers(p *testPartition) (left []string) {
 	tx := p.state()
 	tx.Inspect(func(e state.Entry) {
 		switch v := e.Value.(type) {
+		case *state.Definition:
+			if v.State != engine.StateActive {
+				left = append(left, fmt.Sprintf("partition %d: definition %d is %s", p.number, v.Key, v.State))
+			}
 		case *state.Message:
 			if v.ExpiresAt > tc.now {
 				return

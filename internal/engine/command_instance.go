@@ -10,7 +10,8 @@ import (
 type CreateInstance struct {
 	DefinitionKey  int64 // if 0, ProcessID and Version select the definition
 	ProcessID      string
-	Version        int32 // -1 for the latest
+	Version        int32  // -1 for the latest
+	VersionTag     string // if set, selects the latest version with this tag
 	Variables      []byte
 	Tenant         string
 	Start          []string // ids of the elements to start at
@@ -81,9 +82,16 @@ func (c *CreateInstance) findModel(tx *Tx) (*Model, *Rejection) {
 	tenant := TenantOrDefault(c.Tenant)
 	var def *state.Definition
 	switch {
+	case c.VersionTag != "" && (c.DefinitionKey != 0 || c.Version > 0):
+		return nil, Reject(InvalidArgument, "The field 'processDefinitionVersionTag' cannot be combined with a version or a "+
+			"process definition key. Use it with 'processDefinitionId' alone.")
+	case c.VersionTag != "":
+		if def = tx.State.Deployments.DefinitionByTag(tenant, c.ProcessID, c.VersionTag); def == nil {
+			return nil, Reject(NotFound, "No process with id '%s' and version tag '%s' is deployed.", c.ProcessID, c.VersionTag)
+		}
 	case c.DefinitionKey > 0:
 		def = tx.State.Deployments.Definition(c.DefinitionKey)
-		if def == nil || def.State == StateDeleted || c.Tenant != "" && def.TenantID != tenant {
+		if def == nil || def.State != StateActive || c.Tenant != "" && def.TenantID != tenant {
 			return nil, Reject(NotFound, "No process definition with key %d is deployed.", c.DefinitionKey)
 		}
 	case c.Version > 0:

@@ -228,7 +228,7 @@ type ConditionalsEvaluated struct {
 func (c *EvaluateConditionals) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	tenant := TenantOrDefault(c.Tenant)
 	if c.DefinitionKey != 0 {
-		if d := tx.State.Deployments.Definition(c.DefinitionKey); d == nil || d.State == StateDeleted ||
+		if d := tx.State.Deployments.Definition(c.DefinitionKey); d == nil || d.State != StateActive ||
 			c.Tenant != "" && d.TenantID != tenant {
 			return nil, Reject(NotFound, "No process definition with key %d is deployed.", c.DefinitionKey)
 		}

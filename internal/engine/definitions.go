@@ -192,44 +192,6 @@ func (ds *Definitions) EmitResource(r *state.Resource) {
 	}
 }
 
-// StateDeleted is the state of a deleted process definition.
-const StateDeleted = "DELETED"
-
-// DeleteProcess deletes a process definition. It stays readable by key while it has instances.
-func (ds *Definitions) DeleteProcess(d *state.Definition) {
-	newest := d.Latest
-	if newest {
-		ds.tx.Subscriptions.CloseStartEvents(d)
-	}
-	ds.tx.State.Deployments.DeleteDefinition(d)
-	clear(ds.tx.engine.latestVersions)
-	d.State, d.Latest = StateDeleted, false
-	ds.emitProcess(d)
-	if ds.tx.State.DefinitionInUse(d.Key) {
-		ds.tx.State.Deployments.RetainDefinition(d)
-	} else {
-		ds.releaseFileIfUnused(d)
-	}
-	ds.tx.engine.models.remove(d.Key)
-	if !newest {
-		return
-	}
-	if before := ds.tx.State.Deployments.DefinitionVersion(d.TenantID, d.ID, -1); before != nil {
-		before.Latest = true
-		ds.PutProcess(before)
-		ds.tx.Subscriptions.OpenStartEvents(before)
-	}
-}
-
-// ReleaseIfUnused removes a deleted definition from the state once it has no instances.
-func (ds *Definitions) ReleaseIfUnused(d *state.Definition) {
-	if d.State == StateDeleted && !ds.tx.State.DefinitionInUse(d.Key) {
-		ds.tx.State.Deployments.DeleteDefinition(d)
-		ds.tx.engine.models.remove(d.Key)
-		ds.releaseFileIfUnused(d)
-	}
-}
-
 // releaseFileIfUnused removes the file of a removed definition unless other definitions share it. The read model keeps
 // its copy.
 func (ds *Definitions) releaseFileIfUnused(d *state.Definition) {

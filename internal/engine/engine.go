@@ -149,6 +149,7 @@ type Outcome struct {
 	Replies        []Reply
 	Outgoing       []state.Outgoing
 	AvailableJobs  []JobQueue
+	BatchSearches  []int64             // batch operations that the engine created, whose item search must start
 	Identity       *identity.Directory // the new directory, or nil if it is unchanged
 	NextDue        int64               // earliest due time added, in Unix milliseconds; 0 if none
 	Position       int64               // position of the transaction; 0 if it changed nothing

@@ -117,6 +117,8 @@ func completeExecutionListener(tx *Tx, n *Node, vars []byte) {
 // elementHeaders returns the custom headers of an element's job or user task.
 func elementHeaders(el *bpmn.Element) []bpmn.Header {
 	switch {
+	case el.Type == bpmn.MultiInstanceBody:
+		return elementHeaders(el.Inner)
 	case el.UserTask != nil:
 		return el.UserTask.Headers
 	case el.Job != nil:

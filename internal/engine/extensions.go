@@ -1,5 +1,7 @@
 package engine
 
+import "github.com/tutti-io/tutti/internal/engine/state"
+
 // Extensions are the calls from this package into the packages built on it. They let the scheduler run the steps and
 // messages of those packages without importing them. commands.NewEngine sets all fields.
 type Extensions struct {
@@ -12,6 +14,8 @@ type Extensions struct {
 	ContinueBatchOperation func(tx *Tx, key int64)
 	// FinishBatchItem handles a BatchItemResult.
 	FinishBatchItem func(tx *Tx, result *BatchItemResult)
+	// DeleteHistory creates the batch operation that deletes the history of a drained definition.
+	DeleteHistory func(tx *Tx, d *state.Definition)
 
 	// ContinueModification runs an OpModify step.
 	ContinueModification func(tx *Tx, scope *Node, s Step)

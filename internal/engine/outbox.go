@@ -47,6 +47,7 @@ const (
 	KindUninstall         = 9
 	kindPublication       = 10
 	KindReplication       = 12
+	kindDefinitionDrained = 17
 	kindMoveSubscription  = 20
 	KindBatchItemRequest  = 21
 	kindBatchItemResult   = 22
@@ -67,6 +68,8 @@ func newPartitionMessage(kind byte) PartitionMessage {
 		return new(deliveryRejected)
 	case kindDistributionAck:
 		return new(DistributionAck)
+	case kindDefinitionDrained:
+		return new(definitionDrained)
 	case kindSignal:
 		return new(signalMessage)
 	case kindPublication:

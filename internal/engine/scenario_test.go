@@ -305,8 +305,8 @@ func (s *scenario) describe(r record.Record) string {
 	case *record.DecisionInstance:
 		return fmt.Sprintf("decision %s %s %s", r.DefinitionID, r.State, r.Result)
 	case *record.ProcessDefinition:
-		if r.State == engine.StateDeleted {
-			return fmt.Sprintf("deleted %s:v%d", r.ID, r.Version)
+		if r.State != engine.StateActive {
+			return fmt.Sprintf("%s %s:v%d", strings.ToLower(r.State), r.ID, r.Version)
 		}
 	}
 	return ""

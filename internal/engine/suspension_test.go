@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
 	"github.com/tutti-io/tutti/internal/engine/commands"
+	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
@@ -115,5 +117,35 @@ func TestSuspendingAnEndlessLoop(t *testing.T) {
 		if got := tc.readModel[entityID{record.KindProcessInstance, key}].(*record.ProcessInstance).State; got != step.want {
 			t.Fatalf("after %T the instance is %s, want %s", step.cmd, got, step.want)
 		}
+	}
+}
+
+func TestResumptionAnnouncesJobs(t *testing.T) {
+	tc := newTestCluster(1)
+	deployText(t, tc, `start s -> service a type=work`)
+	key := mustAccept(t, tc, &engine.CreateInstance{ProcessID: "p"}).(*engine.Created).Key
+	mustAccept(t, tc, &engine.SuspendInstance{Key: key})
+	tc.transact(tc.partition(1), func(tx *engine.Tx) {
+		tx.Process(&engine.ResumeInstance{Key: key}, engine.Call{})
+		if got := tx.AvailableJobs(); len(got) != 1 || got[0].Type != "work" {
+			t.Errorf("waiting pollers are notified of %v, want the type work", got)
+		}
+	})
+}
+
+func TestBatchItemOfSuspendedInstanceFailsAlone(t *testing.T) {
+	tc := newTestCluster(1)
+	deployText(t, tc, `start s -> user a -> user b`)
+	create := &batchop.Create{Type: record.BatchModify, Mappings: []migration.Mapping{{From: "a", To: "b"}}}
+	add := &batchop.AddItems{Batch: mustAccept(t, tc, create).(int64)}
+	for range 3 {
+		key := mustAccept(t, tc, &engine.CreateInstance{ProcessID: "p"}).(*engine.Created).Key
+		add.Items = append(add.Items, batchop.Item{Key: key})
+	}
+	mustAccept(t, tc, &engine.SuspendInstance{Key: add.Items[1].Key})
+	mustAccept(t, tc, add)
+	o := tc.readModel[entityID{record.KindBatchOperation, add.Batch}].(*record.BatchOperation)
+	if o.State != "COMPLETED" || o.Completed != 2 || o.Failed != 1 {
+		t.Errorf("got %+v, want 2 completed items and 1 failed", o)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -17,6 +18,7 @@ import (
 func instanceCommands() []commandSpec {
 	var vars variablesFlag
 	var listFlags listing
+	var versionTag string
 	creation := client.ProcessInstanceCreationInstructionByID{}
 	return []commandSpec{{
 		use: "start PROCESS [NAME=VALUE…]", short: "Start a process instance", aliases: []string{"run"}, printsKeys: true,
@@ -28,12 +30,16 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 		flags: func(f *pflag.FlagSet) {
 			vars.declare(f)
 			f.IntVar(&creation.ProcessDefinitionVersion, "version", 0, "process version (default: latest)")
+			f.StringVar(&versionTag, "version-tag", "", "start the latest version with this version tag")
 			f.StringVar(&creation.TenantID, "tenant", "", "tenant ID")
 			f.StringSliceVar(&creation.Tags, "tag", nil, "tag to add to the instance (repeatable)")
 			f.BoolVarP(&creation.AwaitCompletion, "wait", "w", false,
 				"wait for the instance to complete and print its variables")
 		},
 		run: func(ctx context.Context, s *session, args []string) (err error) {
+			if versionTag != "" && creation.ProcessDefinitionVersion != 0 {
+				return usageErrorf("expected either --version or --version-tag, found both")
+			}
 			creation.ProcessDefinitionID = args[0]
 			if creation.Variables, err = vars.read(s, args[1:]); err != nil {
 				return err
@@ -43,18 +49,18 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 					return err
 				}
 			}
-			return startInstance(ctx, s, creation)
+			return startInstance(ctx, s, creation, versionTag)
 		},
 	}, {
 		use: "ps [PROCESS]", short: "List process instances", aliases: []string{"instances"}, printsKeys: true,
-		long:    `List active process instances, newest first, optionally filtered by process ID.`,
+		long:    `List active and suspended process instances, newest first, optionally filtered by process ID.`,
 		example: "  tutti ps\n  tutti ps expense --all\n  tutti ps --quiet expense | xargs tutti cancel",
 		args:    cobra.MaximumNArgs(1), suggest: suggestProcessIDs,
 		flags: func(f *pflag.FlagSet) { listFlags.flags(f, "include finished instances") },
 		run: func(ctx context.Context, s *session, args []string) error {
 			filter := client.ProcessInstanceFilter{}
 			if !listFlags.all {
-				filter.State = client.Eq(client.ProcessInstanceActive)
+				filter = runningInstances
 			}
 			if len(args) == 1 {
 				filter.ProcessDefinitionID = client.Eq(args[0])
@@ -96,18 +102,33 @@ func instanceUpdateCommands() []commandSpec {
 			}
 			return s.printOutcome(values, "Variables set.")
 		},
-	}, {
-		use: "cancel INSTANCE…", short: "Cancel process instances", args: cobra.MinimumNArgs(1), suggest: suggestInstanceKeys,
+	},
+		stateChangeCommand("Cancel", "Canceled", (*client.Client).Cancel),
+		stateChangeCommand("Suspend", "Suspended", (*client.Client).Suspend),
+		stateChangeCommand("Resume", "Resumed", (*client.Client).Resume),
+	}
+}
+
+// stateChangeCommand returns a command that calls change for each process instance key.
+func stateChangeCommand(
+	verb, done string, change func(*client.Client, context.Context, client.ProcessInstanceKey, ...client.CallOption) error,
+) commandSpec {
+	return commandSpec{
+		use: strings.ToLower(verb) + " INSTANCE…", short: verb + " process instances",
+		args: cobra.MinimumNArgs(1), suggest: suggestInstanceKeys,
 		run: func(ctx context.Context, s *session, args []string) error {
 			return s.forEachKey(args, func(key string) error {
-				if err := s.client.Cancel(ctx, client.ProcessInstanceKey(key)); err != nil {
+				if err := change(s.client, ctx, client.ProcessInstanceKey(key)); err != nil {
 					return err
 				}
-				return s.printOutcome(map[string]string{"processInstanceKey": key}, "Canceled %s.", key)
+				return s.printOutcome(map[string]string{"processInstanceKey": key}, "%s %s.", done, key)
 			})
 		},
-	}}
+	}
 }
+
+// runningInstances selects active and suspended instances. Servers before API 8.10 reject the state SUSPENDED.
+var runningInstances = client.ProcessInstanceFilter{EndDate: client.Missing[time.Time]()}
 
 // deployProcess deploys a BPMN file and returns the ID of its first process.
 func deployProcess(ctx context.Context, s *session, path, tenant string) (string, error) {
@@ -127,9 +148,23 @@ func deployProcess(ctx context.Context, s *session, path, tenant string) (string
 	return "", usageErrorf("expected a process in %s, found none", path)
 }
 
-func startInstance(ctx context.Context, s *session, creation client.ProcessInstanceCreationInstructionByID) error {
-	started, err := s.client.CreateProcessInstance(ctx, creation)
-	if errors.Is(err, client.ErrNotFound) {
+func startInstance(
+	ctx context.Context, s *session, creation client.ProcessInstanceCreationInstructionByID, versionTag string,
+) error {
+	var instruction client.ProcessInstanceCreationInstruction = creation
+	if versionTag != "" {
+		instruction = client.ProcessInstanceCreationInstructionByVersionTag{
+			ProcessDefinitionID:         creation.ProcessDefinitionID,
+			ProcessDefinitionVersionTag: versionTag,
+			Variables:                   creation.Variables,
+			TenantID:                    creation.TenantID,
+			AwaitCompletion:             creation.AwaitCompletion,
+			Tags:                        creation.Tags,
+			BusinessID:                  creation.BusinessID,
+		}
+	}
+	started, err := s.client.CreateProcessInstance(ctx, instruction)
+	if errors.Is(err, client.ErrNotFound) && versionTag == "" && creation.ProcessDefinitionVersion == 0 {
 		if ids := suggestProcessIDs(ctx, s, nil); len(ids) > 0 {
 			return &displayError{fmt.Sprintf("process %q not found; deployed processes: %s",
 				creation.ProcessDefinitionID, strings.Join(ids, ", ")), err}
@@ -153,7 +188,7 @@ func startInstance(ctx context.Context, s *session, creation client.ProcessInsta
 // suggestInstanceKeys returns shell completions for active instances, newest first.
 func suggestInstanceKeys(ctx context.Context, s *session, _ []string) (keys []string) {
 	found, err := s.client.SearchProcessInstances(ctx, client.ProcessInstanceSearchQuery{
-		Filter: client.ProcessInstanceFilter{State: client.Eq(client.ProcessInstanceActive)}, Page: client.Limit(20),
+		Filter: runningInstances, Page: client.Limit(20),
 		Sort: []client.Sort[client.ProcessInstanceSortField]{client.Desc(client.ProcessInstanceSortByStartDate)}})
 	if err != nil {
 		return nil
@@ -166,7 +201,7 @@ func suggestInstanceKeys(ctx context.Context, s *session, _ []string) (keys []st
 }
 
 func displayState(i client.ProcessInstanceResult) string {
-	if i.HasIncident {
+	if i.HasIncident && i.State != client.ProcessInstanceSuspended {
 		return "incident"
 	}
 	return formatEnum(i.State)

@@ -47,7 +47,10 @@ func withResourceCommands(commands []commandSpec) []commandSpec {
 		add(a.verb, operationCommand(a.verb, resourceNamed(a.resource), catalog.ByID(a.operation), a.positional, a.preset))
 	}
 	// These subcommands reuse their parent's implementation.
-	for _, same := range []struct{ verb, resource string }{{"cancel", "process-instance"}, {"resolve", "incident"}} {
+	for _, same := range []struct{ verb, resource string }{
+		{"cancel", "process-instance"}, {"suspend", "process-instance"}, {"resume", "process-instance"},
+		{"resolve", "incident"},
+	} {
 		v, r := commands[slices.IndexFunc(commands, func(v commandSpec) bool { return v.name() == same.verb })],
 			resourceNamed(same.resource)
 		v.use, v.aliases, v.subcommands = r.name+" KEY…", r.commandAliases(), nil

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/client"
@@ -40,11 +41,11 @@ func (t *Transfer) VersionsInUse(ctx context.Context) (map[client.ProcessDefinit
 	return needed, nil
 }
 
-// activeRootInstances iterates over the source's active instances that have no parent.
+// activeRootInstances iterates over the source's active and suspended instances that have no parent.
 func (t *Transfer) activeRootInstances(ctx context.Context) func(func(client.ProcessInstanceResult, error) bool) {
 	return func(yield func(client.ProcessInstanceResult, error) bool) {
 		for i, err := range t.From.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{
-			Filter: client.ProcessInstanceFilter{State: client.Eq(client.ProcessInstanceActive)},
+			Filter: client.ProcessInstanceFilter{EndDate: client.Missing[time.Time]()},
 		}) {
 			if _, called := i.ParentProcessInstanceKey.Get(); err == nil && called {
 				continue
@@ -135,6 +136,9 @@ func (t *Transfer) findTargetVersion(
 
 // copyInstance starts a copy of i at its active elements and returns the new key.
 func (t *Transfer) copyInstance(ctx context.Context, i client.ProcessInstanceResult, v *targetVersion) (string, error) {
+	if i.State == client.ProcessInstanceSuspended {
+		return "", skipError("it is suspended, and a copy would run: resume it and import again")
+	}
 	if v.key == "" {
 		return "", skipError("its version of the process could not be deployed")
 	}

@@ -82,6 +82,9 @@ func (p *Partition) publish(c *pendingCommit) error {
 	if p.opts.Traces != nil {
 		p.opts.Traces(c.out.Records)
 	}
+	if len(c.out.BatchSearches) > 0 && p.opts.OnBatchSearches != nil {
+		p.opts.OnBatchSearches(c.out.BatchSearches)
+	}
 	p.stats.Records.Add(int64(len(c.out.Records)))
 	p.position.Store(c.out.Position)
 	if c.isRound {

@@ -42,6 +42,7 @@ type Options struct {
 	Deliver          func([]state.Outgoing)                              // receives inter-partition messages
 	OnJobsAvailable  func([]engine.JobQueue)                             // receives the queues with new jobs
 	ClaimPolls       func([]engine.JobQueue) []JobPoll                   // returns waiting polls, each only once
+	OnBatchSearches  func(keys []int64)                                  // optional; see Outcome.BatchSearches
 	OnIdentityChange func(*identity.Directory)                           // receives the new identity directory
 
 	Epoch             int64                                        // leader epoch; 0 on a single node

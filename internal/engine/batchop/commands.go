@@ -54,11 +54,17 @@ func (c *Create) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejectio
 	if c.Type == record.BatchMigrate && len(c.Mappings) == 0 {
 		return nil, migration.RejectEmptyPlan()
 	}
+	key := tx.NewKey()
+	c.create(tx, key, call.Caller)
+	return key, nil
+}
+
+func (c *Create) create(tx *engine.Tx, key int64, caller engine.Caller) {
 	o := &state.BatchOperation{
 		Plan:           EncodePlan(c),
-		BatchOperation: record.BatchOperation{Key: tx.NewKey(), Type: c.Type, State: record.BatchCreated},
+		BatchOperation: record.BatchOperation{Key: key, Type: c.Type, State: record.BatchCreated},
 	}
-	o.ActorType, o.ActorID = call.Caller.Actor()
+	o.ActorType, o.ActorID = caller.Actor()
 	o.IsSearching = true
 	if c.Resource != 0 {
 		kind := record.KindProcessDefinition
@@ -68,14 +74,13 @@ func (c *Create) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejectio
 		tx.Emit(&record.Deletion{Of: kind, Key: c.Resource})
 	}
 	save(tx, o)
-	return o.Key, nil
 }
 
 // PendingSearch is a batch operation whose item search has not finished and must be resumed after a restart.
 type PendingSearch struct {
 	Batch  int64
 	Type   string
-	Cursor []byte // from the last AddItems; empty if there was none, so no client has received the key
+	Cursor []byte // from the last AddItems or from DeleteHistory; if empty, no client has received the key
 }
 
 // PendingSearches returns the unfinished item searches in the state of partition 1.

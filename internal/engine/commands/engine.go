@@ -16,6 +16,7 @@ func NewEngine(o engine.Options) *engine.Engine {
 		NewMessage:             newMessage,
 		ContinueBatchOperation: batchop.Continue,
 		FinishBatchItem:        batchop.FinishItem,
+		DeleteHistory:          batchop.DeleteHistory,
 		ContinueModification:   modification.Continue,
 		ContinueMigration:      migration.Continue,
 		AbortMigration:         migration.Abort,

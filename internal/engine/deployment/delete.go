@@ -7,18 +7,36 @@ import (
 )
 
 // DeleteResource deletes a process definition, decision requirements, a form or a generic resource. Running instances
-// of a deleted process continue, and the previous version becomes the latest.
-type DeleteResource struct{ Key int64 }
+// of a deleted process continue, and the previous version becomes the latest. The response is an int64: the key
+// reserved for the batch operation that deletes the history, or 0.
+type DeleteResource struct {
+	Key int64
+	// HistorySearch, if set, requests the deletion of a process definition's history once it has drained. It is the
+	// opaque initial cursor of the item search.
+	HistorySearch []byte
+}
 
 // Execute implements engine.Command.
 func (c *DeleteResource) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
 	m := &Uninstall{Resource: c.Key}
-	if !m.apply(tx) {
+	batch := int64(0)
+	switch d := tx.State.Deployments.Definition(c.Key); {
+	case d != nil && d.State == engine.StateDraining && len(c.HistorySearch) > 0:
+		return nil, engine.Reject(engine.InvalidState, "The history of process definition %d cannot be deleted now: "+
+			"the definition is draining. Try again when its last instance has ended.", c.Key)
+	case d != nil && d.State == engine.StateDraining:
+		return batch, nil
+	case d != nil && d.State == engine.StateActive && len(c.HistorySearch) > 0:
+		batch = tx.NewKey()
+		d.History.Batch, d.History.Search = batch, c.HistorySearch
+		d.History.ActorType, d.History.ActorID = call.Caller.Actor()
+		tx.Definitions.DeleteProcess(d)
+	case !m.apply(tx):
 		return nil, engine.Reject(engine.NotFound,
 			"No process definition, decision requirements, form or resource with key %d is deployed.", c.Key)
 	}
 	m.Key = tx.NewKey()
-	return tx.Outbox.Distribute(m.Key, m, call, nil)
+	return tx.Outbox.Distribute(m.Key, m, call, batch)
 }
 
 // Uninstall is the inter-partition message that distributes a DeleteResource.
@@ -38,7 +56,7 @@ func (m *Uninstall) Handle(tx *engine.Tx, from int32) {
 
 // apply deletes the resource and reports whether it existed.
 func (m *Uninstall) apply(tx *engine.Tx) bool {
-	if d := tx.State.Deployments.Definition(m.Resource); d != nil && d.State != engine.StateDeleted {
+	if d := tx.State.Deployments.Definition(m.Resource); d != nil && d.State == engine.StateActive {
 		tx.Definitions.DeleteProcess(d)
 		return true
 	}

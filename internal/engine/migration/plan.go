@@ -100,7 +100,7 @@ func RejectEmptyPlan() *engine.Rejection {
 
 // checkTarget rejects a target definition that does not exist in the tenant of the source.
 func checkTarget(tx *engine.Tx, target int64, from *engine.Model) *engine.Rejection {
-	if def := tx.State.Deployments.Definition(target); def == nil || def.State == engine.StateDeleted ||
+	if def := tx.State.Deployments.Definition(target); def == nil || def.State != engine.StateActive ||
 		def.TenantID != from.Definition.TenantID {
 		return engine.Reject(engine.NotFound, "No process definition with key %d is deployed.", target)
 	}

@@ -13,7 +13,7 @@ type ProcessDefinition struct {
 	ResourceKey   int64 // resource that holds the XML
 	DeploymentKey int64
 	TenantID      string
-	State         string // ACTIVE or DELETED
+	State         string // ACTIVE, DRAINING or DELETED
 	StartFormID   string // empty: no start form
 	Latest        bool
 	DeployedAt    int64

@@ -41,11 +41,22 @@ func (v versionedTables) put(tx *Tx, key int64, tenant, id string, version int32
 	}
 }
 
-func (v versionedTables) remove(tx *Tx, key int64, tenant, id string, version int32, tag string) {
+// remove deletes a version. Its tag then selects the latest other version for which tagOf returns that tag.
+func (v versionedTables) remove(
+	tx *Tx, key int64, tenant, id string, version int32, tag string, tagOf func(key int64) string,
+) {
 	tx.delete(appendKey(tx.prefix(v.byKey), key))
 	tx.delete(v.versionKey(tx, tenant, id, version))
 	if tag != "" && v.keyOfTag(tx, tenant, id, tag) == key {
 		tx.delete(v.tagKey(tx, tenant, id, tag))
+		tx.scan(appendString(appendString(tx.prefix(v.byVersion), tenant), id), func(_, value []byte) bool {
+			var other reference
+			if mustDecode(value, &other); tagOf(other.Key) != tag {
+				return true
+			}
+			tx.put(v.tagKey(tx, tenant, id, tag), &other)
+			return false
+		})
 	}
 }
 
@@ -74,6 +85,24 @@ type Definition struct {
 	record.ProcessDefinition
 	Checksum       []byte // checksum of the file, to detect unchanged deployments
 	EncodedIndexes []byte // ElementIndexes, decoded only when the model is parsed
+
+	// Partition 1 sets these fields while the definition is draining.
+	DrainingPartitions int32 // number of other partitions that may still have instances
+	History            HistoryDeletion
+}
+
+// HistoryDeletion describes the batch operation that deletes the history of a definition once it has drained.
+type HistoryDeletion struct {
+	Batch              int64  // reserved key; 0 if the history is kept
+	Search             []byte // opaque initial cursor of its item search
+	ActorType, ActorID string
+}
+
+func (h *HistoryDeletion) fields(c *codec.Codec) {
+	c.Int64(&h.Batch)
+	c.Bytes(&h.Search)
+	c.String(&h.ActorType)
+	c.String(&h.ActorID)
 }
 
 // Fields implements codec.Fields.
@@ -81,6 +110,8 @@ func (d *Definition) Fields(c *codec.Codec) {
 	c.Nested(d.ProcessDefinition.Fields)
 	c.Bytes(&d.Checksum)
 	c.Bytes(&d.EncodedIndexes)
+	c.Nested(d.History.fields)
+	c.Int32(&d.DrainingPartitions)
 }
 
 // ElementIndexes lists the ids of a process's elements and flows by the indexes that instances store.
@@ -124,7 +155,8 @@ func (ds *Deployments) PutDefinition(d *Definition) {
 
 // DeleteDefinition removes a process definition.
 func (ds *Deployments) DeleteDefinition(d *Definition) {
-	processes.remove(ds.tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag)
+	processes.remove(ds.tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag,
+		func(key int64) string { return ds.Definition(key).VersionTag })
 }
 
 // FileInUse reports whether a process definition still refers to a resource. The keys of its definitions directly
@@ -181,7 +213,8 @@ func (ds *Deployments) PutResource(r *Resource) {
 
 // DeleteResource removes a resource.
 func (ds *Deployments) DeleteResource(r *Resource) {
-	resources.remove(ds.tx, r.Key, r.TenantID, resourceID(r.Type, r.ID), r.Version, r.VersionTag)
+	resources.remove(ds.tx, r.Key, r.TenantID, resourceID(r.Type, r.ID), r.Version, r.VersionTag,
+		func(key int64) string { return ds.Resource(key).VersionTag })
 }
 
 // Decision is one deployed version of a decision. Its model is in the resource of its requirements.
@@ -222,7 +255,8 @@ func (ds *Deployments) PutDecision(d *Decision) {
 
 // DeleteDecision removes a decision.
 func (ds *Deployments) DeleteDecision(d *Decision) {
-	decisions.remove(ds.tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag)
+	decisions.remove(ds.tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag,
+		func(key int64) string { return ds.Decision(key).VersionTag })
 }
 
 // NextVersion allocates the next version number of an id. Numbers are not reused after a deletion.
@@ -236,7 +270,7 @@ func (ds *Deployments) NextVersion(tenant, kind, id string) int32 {
 	return int32(n.N)
 }
 
-// RetainDefinition stores a deleted definition by key only, for its running instances.
+// RetainDefinition stores a draining definition by key only, for its running instances.
 func (ds *Deployments) RetainDefinition(d *Definition) {
 	ds.tx.put(appendKey(ds.tx.prefix(processes.byKey), d.Key), d)
 }

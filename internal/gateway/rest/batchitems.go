@@ -40,6 +40,8 @@ type itemSearch struct {
 	find   itemFinder
 }
 
+func (s *itemSearch) isFinished() bool { return s.Page > 0 && s.Query.Page.After == "" }
+
 // itemFinder returns the next page of items and its end cursor, which is empty for the last page.
 type itemFinder func(ctx context.Context, q search.Query, newest int64) (items []batchop.Item, end string, err error)
 
@@ -47,11 +49,13 @@ type itemFinder func(ctx context.Context, q search.Query, newest int64) (items [
 func (bh batchHandlers) finderFor(kind string) itemFinder {
 	switch kind {
 	case record.BatchCancel:
-		return bh.instanceFinder(equals("state", "ACTIVE"), search.Condition{
+		return bh.instanceFinder(isRunning, search.Condition{
 			Field:  "parentProcessInstanceKey",
 			Op:     search.Exists,
 			Values: []any{false},
 		})
+	case record.BatchResume:
+		return bh.instanceFinder(equals("state", "SUSPENDED"))
 	case record.BatchResolve:
 		return bh.incidentFinder(bh.instanceFinder(equals("state", "ACTIVE"), equals("hasIncident", true)))
 	case record.BatchDelete:
@@ -150,12 +154,12 @@ func decodeItemSearch(stored []byte) (*itemSearch, error) {
 
 // continueSearch adds the remaining items in the background. After a shutdown, ResumeBatchOperations continues.
 func (bh batchHandlers) continueSearch(s *itemSearch) {
-	if s.Query.Page.After == "" {
+	if s.isFinished() {
 		return
 	}
 	bh.api.cluster.RunInBackground(func(ctx context.Context) {
 		ctx = context.WithValue(ctx, requestKey{}, requestInfo{principal: s.Who, tenant: s.Tenant})
-		for s.Query.Page.After != "" {
+		for !s.isFinished() {
 			if err := bh.addNextPageWithRetry(ctx, s); err != nil {
 				if p, ok := errors.AsType[*Problem](err); ok && p.Status >= http.StatusServiceUnavailable && ctx.Err() == nil &&
 					bh.api.options.Maintenance.State().Recovering {

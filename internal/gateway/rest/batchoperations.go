@@ -2,7 +2,6 @@ package rest
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strconv"
@@ -25,7 +24,11 @@ func (bh batchHandlers) register(h *contract.Handlers) {
 	h.CancelProcessInstancesBatchOperation = func(
 		ctx context.Context, in *contract.CancelProcessInstancesBatchOperationInput,
 	) (*contract.BatchOperationCreatedResult, error) {
-		return bh.create(ctx, &batchop.Create{Type: record.BatchCancel}, instanceQuery(&in.Body.Filter))
+		q := instanceQuery(&in.Body.Filter)
+		if err := rejectEndedStates(q); err != nil {
+			return nil, err
+		}
+		return bh.create(ctx, &batchop.Create{Type: record.BatchCancel}, q)
 	}
 	h.ResolveIncidentsBatchOperation = func(
 		ctx context.Context, in *contract.ResolveIncidentsBatchOperationInput,
@@ -170,49 +173,6 @@ func (bh batchHandlers) deleteProcessInstance(ctx context.Context, in *contract.
 	}
 	_, err = execute[any](ctx, bh.api, &engine.DeleteInstanceHistory{Keys: []int64{r.Key}, ProcessID: r.Definition.ID})
 	return err
-}
-
-// prepareHistoryDeletion returns a function that deletes a resource's finished process instances or decision instances.
-// It returns nil if the request keeps the history or the resource type has none.
-func (bh batchHandlers) prepareHistoryDeletion(
-	ctx context.Context, in *contract.DeleteResourceInput,
-) (func(context.Context) (*contract.BatchOperationCreatedResult, error), error) {
-	if !in.Body.DeleteHistory {
-		return nil, nil
-	}
-	ctx, cancel, err := bh.api.awaitReadModel(ctx)
-	if err != nil {
-		return nil, err
-	}
-	defer cancel()
-	key := int64(in.ResourceKey)
-	process, err := bh.api.lookupView(ctx).ProcessDefinition(ctx, key)
-	if err == nil {
-		if err := bh.authorizeProcessHistoryDeletion(ctx, process); err != nil {
-			return nil, err
-		}
-		q := search.Query{Conditions: []search.Condition{equals("processDefinitionKey", key)}}
-		return func(ctx context.Context) (*contract.BatchOperationCreatedResult, error) {
-			return bh.create(ctx, &batchop.Create{Type: record.BatchDelete, Resource: key}, q)
-		}, nil
-	}
-	var requirements *record.DecisionRequirements
-	if errors.Is(err, search.ErrNotFound) {
-		requirements, err = bh.api.lookupView(ctx).DecisionRequirement(ctx, key)
-	}
-	switch {
-	case errors.Is(err, search.ErrNotFound):
-		return nil, nil
-	case err != nil:
-		return nil, searchProblem(err)
-	}
-	if err := bh.authorizeDecisionHistoryDeletion(ctx, requirements); err != nil {
-		return nil, err
-	}
-	q := search.Query{Conditions: []search.Condition{equals("decisionRequirementsKey", key)}}
-	return func(ctx context.Context) (*contract.BatchOperationCreatedResult, error) {
-		return bh.create(ctx, &batchop.Create{Type: record.BatchDeleteDecisions, Resource: key}, q)
-	}, nil
 }
 
 type batchOperationKey int64

@@ -17,25 +17,7 @@ const maxDeploymentFiles = 1_000
 // registerDeployments sets the handlers that deploy and delete resources.
 func (a *API) registerDeployments(h *contract.Handlers) {
 	h.CreateDeployment = a.createDeployment
-	h.DeleteResource = func(
-		ctx context.Context, in *contract.DeleteResourceInput,
-	) (*contract.DeleteResourceResponse, error) {
-		history, err := a.batches().prepareHistoryDeletion(ctx, in)
-		if err != nil {
-			return nil, err
-		}
-		_, err = execute[any](ctx, a, &deployment.DeleteResource{Key: int64(in.ResourceKey)})
-		var problem *Problem
-		hasOnlyHistory := history != nil && errors.As(err, &problem) && problem.Status == http.StatusNotFound
-		if err != nil && !hasOnlyHistory {
-			return nil, err
-		}
-		out := &contract.DeleteResourceResponse{ResourceKey: in.ResourceKey}
-		if history != nil {
-			out.BatchOperation, err = history(ctx)
-		}
-		return out, err
-	}
+	h.DeleteResource = a.batches().deleteResource
 }
 
 func (a *API) createDeployment(

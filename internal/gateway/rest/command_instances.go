@@ -76,6 +76,7 @@ func (a *API) createProcessInstance(
 	cmd := &engine.CreateInstance{
 		DefinitionKey: int64(body.ProcessDefinitionKey.Value()),
 		ProcessID:     body.ProcessDefinitionID.Value(),
+		VersionTag:    body.ProcessDefinitionVersionTag.Value(),
 		Version:       body.ProcessDefinitionVersion,
 		Variables:     cloneVariables(body.Variables),
 		Tenant:        body.TenantID.Value(),

@@ -65,7 +65,7 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 		})
 	}
 	reader := search.NewReader(c.Store(), o.RequestTimeout)
-	return &API{
+	a := &API{
 		cluster:      c,
 		reader:       reader,
 		unrestricted: reader.For(search.FullAccess()),
@@ -73,6 +73,8 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 		passwords:    newPasswordVerifier(c.Directory, o.Logger),
 		denials:      denialLimiter{now: time.Now},
 	}
+	c.OnBatchSearches(a.batches().startSearches)
+	return a
 }
 
 // Handlers returns the handlers of all implemented operations.
@@ -80,6 +82,7 @@ func (a *API) Handlers() *contract.Handlers {
 	h := &contract.Handlers{}
 	a.registerInstanceCommands(h)
 	a.batches().register(h)
+	a.batches().registerSuspension(h)
 	a.registerJobCommands(h)
 	a.registerUserTaskCommands(h)
 	a.registerEventCommands(h)

@@ -30,7 +30,7 @@ func (bh batchHandlers) authorizeDecisionHistoryDeletion(ctx context.Context, r 
 		Page:       search.Page{Limit: itemPageSize},
 	}
 	for denied == nil {
-		decisions, err := bh.api.lookupView(ctx).DecisionDefinitions(ctx, q)
+		decisions, err := bh.api.lookupView(ctx).DecisionDefinitionsWithDeleted(ctx, q)
 		if err != nil {
 			return searchProblem(err)
 		}

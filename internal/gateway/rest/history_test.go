@@ -70,7 +70,7 @@ func TestDeleteHistoryDeletesTheDefinition(t *testing.T) {
 		s.awaitBatchOperation(testResponse{200,
 			s.must("POST", "/resources/"+key+"/deletion", `{"deleteHistory":true}`).at("batchOperation")})
 	}
-	for _, instance := range []string{"none", "ended", "running"} {
+	for _, instance := range []string{"none", "ended"} {
 		definition := s.deploy("plain.bpmn").text("deployments", 0, "processDefinition", "processDefinitionKey")
 		path := "POST /process-instances/"
 		if instance != "none" {
@@ -80,10 +80,6 @@ func TestDeleteHistoryDeletesTheDefinition(t *testing.T) {
 			s.runScript(path + "/cancellation {} -> 204")
 		}
 		deleteHistory(definition)
-		if instance == "running" { // its diagram is still needed
-			s.runScript("GET /process-definitions/" + definition + " -> 200")
-			s.runScript(path + "/cancellation {} -> 204\n" + path + "/deletion {} -> 204")
-		}
 		s.runScript("GET /process-definitions/" + definition + "/xml -> 404")
 		s.runScript(`POST /process-definitions/search {} -> 200 "totalItems":0`)
 	}
@@ -117,9 +113,8 @@ func TestDeleteHistoryChecksPermissionsFirstAndWorksAfterDeletion(t *testing.T) 
 			user.runScript("POST " + path + ` {"deleteHistory":true} -> 403 ` + missing.permission)
 			s.grant(owner, identity.Resource(missing.resource), "*", identity.Permission(missing.permission))
 		}
-		if kind == "PROCESS" { // the rejected requests deleted nothing, and the history can be deleted separately
-			user.runScript("POST " + path + " {} -> 200")
-		}
+		// The rejected requests deleted nothing, and the history can be deleted separately.
+		user.runScript("POST " + path + " {} -> 200")
 		deleted := user.must("POST", path, `{"deleteHistory":true}`)
 		admin.awaitBatchOperation(testResponse{200, deleted.at("batchOperation")})
 		user.runScript("POST " + path + ` {"deleteHistory":true} -> 404`)

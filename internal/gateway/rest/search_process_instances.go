@@ -88,6 +88,7 @@ func toProcessInstance(r *record.ProcessInstance) contract.ProcessInstanceResult
 		ProcessDefinitionVersion:    r.Definition.Version,
 		ProcessDefinitionVersionTag: contract.NonZero(r.Definition.VersionTag),
 		StartDate:                   toTime(r.StartedAt),
+		SuspendedDate:               optionalTime(r.SuspendedAt),
 		EndDate:                     optionalTime(r.EndedAt),
 		State:                       contract.ProcessInstanceState(r.State),
 		HasIncident:                 r.HasIncident,

@@ -193,6 +193,7 @@ func TestUserTaskOperationsReturnEveryListedStatus(t *testing.T) {
 	}
 	reached.checkDenied(t)
 	reached.checkTransitions(s)
+	reached.checkSuspension(s)
 	reached.checkOverload(s, fs, plain)
 	for _, o := range taskOperations {
 		for _, status := range statusesOf(o.id) {
@@ -223,7 +224,9 @@ func (r reachedStatuses) checkDenied(t *testing.T) {
 	ada := s.as("ada")
 	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
 	ada.deploy("plain.bpmn")
-	key := ada.taskOf(ada.start("plain", `{}`))
+	instance := ada.start("plain", `{}`)
+	ada.changeInstance(instance, "suspension") // 401 and 403 take precedence over its 409
+	key := ada.taskOf(instance)
 	task := func() string { return key }
 	for _, o := range taskOperations {
 		r.expect(s, o, task, o.body, 401)
@@ -282,6 +285,29 @@ func (r reachedStatuses) checkTransitions(s *testServer) {
 		}
 	}
 	s.must("DELETE", "/global-task-listeners/check", "")
+}
+
+// checkSuspension covers the tasks of suspended process instances.
+func (r reachedStatuses) checkSuspension(s *testServer) {
+	s.t.Helper()
+	for _, o := range taskOperations {
+		if !o.command {
+			continue
+		}
+		instance := s.start("plain", `{}`)
+		key := s.taskOf(instance)
+		before := s.must("GET", "/user-tasks/"+key, "")
+		s.changeInstance(instance, "suspension")
+		r.expect(s, o, func() string { return s.taskOf(instance) }, o.body, 409, instance+" is suspended")
+		for _, invalid := range o.invalid {
+			r.expect(s, o, func() string { return key }, invalid.body, 400)
+		}
+		s.changeInstance(instance, "resumption")
+		if after := s.must("GET", "/user-tasks/"+key, ""); after.String() != before.String() {
+			s.t.Errorf("%s was rejected and left %v of %v", o.id, after, before)
+		}
+		s.expect(s.callTyped(o, key, o.body), o.status)
+	}
 }
 
 // checkOverload covers 503 while the disk is stalled.

@@ -12,8 +12,11 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// Count is a number of instances by state. An active instance with an incident counts only as Failed.
-type Count struct{ Active, Failed, Completed, Terminated int64 }
+// Count is a number of instances by state. A running instance with an incident counts only as Failed.
+type Count struct {
+	Active, Failed, Completed, Terminated int64
+	Suspended                             int64 // the part of Active and Failed that is suspended
+}
 
 // All returns the sum over all states.
 func (c Count) All() int64 { return c.Active + c.Failed + c.Completed + c.Terminated }
@@ -61,10 +64,10 @@ const minCompactionBytes = 16 << 10
 
 // counterFor returns the field of c that counts a state, or nil if the state is not counted.
 func counterFor(c *Count, state, incident int64) *int64 {
-	switch {
-	case state == TextActive && incident == 1:
+	switch isRunning := state == TextActive || state >= FirstUnseededText; { // see isSuspended
+	case isRunning && incident == 1:
 		return &c.Failed
-	case state == TextActive:
+	case isRunning:
 		return &c.Active
 	case state == TextCompleted:
 		return &c.Completed
@@ -84,6 +87,9 @@ func (t *counters) add(by Dimension, number, state, incident, n int64) {
 		}
 		if s := counterFor(c, state, incident); s != nil {
 			*s += n
+		}
+		if state >= FirstUnseededText {
+			c.Suspended += n
 		}
 		if number == 0 {
 			return
@@ -155,15 +161,23 @@ func (c *Count) add(o Count) {
 	c.Failed += o.Failed
 	c.Completed += o.Completed
 	c.Terminated += o.Terminated
+	c.Suspended += o.Suspended
 }
+
+// hasSuspendedFlag is set in an encoded index if Count.Suspended follows the other counts.
+const hasSuspendedFlag = 1 << 32
 
 // appendCounts encodes the counts at the given indexes.
 func appendCounts(dst []byte, counts []Count, indexes []int64) []byte {
 	dst = binary.AppendUvarint(dst, uint64(len(indexes)))
 	for _, i := range indexes {
 		c := counts[i]
+		values, length := [...]int64{c.Active, c.Failed, c.Completed, c.Terminated, c.Suspended}, 4
+		if c.Suspended != 0 {
+			i, length = i|hasSuspendedFlag, 5
+		}
 		dst = binary.AppendUvarint(dst, uint64(i))
-		for _, n := range [...]int64{c.Active, c.Failed, c.Completed, c.Terminated} {
+		for _, n := range values[:length] {
 			dst = binary.AppendVarint(dst, n)
 		}
 	}
@@ -198,16 +212,20 @@ func (t *counters) decode(row []byte) error {
 		length, err := binary.ReadUvarint(r)
 		for range length {
 			var number uint64
-			var n [4]int64
-			if number, err = binary.ReadUvarint(r); err != nil || number > 1<<31 {
+			var n [5]int64
+			if number, err = binary.ReadUvarint(r); err != nil || number&^hasSuspendedFlag > 1<<31 {
 				return fmt.Errorf("the read model's counts are damaged: %w", err)
 			}
-			for i := range n {
+			stored := n[:4]
+			if number&hasSuspendedFlag != 0 {
+				number, stored = number&^hasSuspendedFlag, n[:]
+			}
+			for i := range stored {
 				n[i], err = binary.ReadVarint(r)
 			}
 			t.grow(by, int64(number))
 			t.touched[by] = append(t.touched[by], int64(number))
-			t.added[by][number].add(Count{n[0], n[1], n[2], n[3]})
+			t.added[by][number].add(Count{n[0], n[1], n[2], n[3], n[4]})
 		}
 		if err != nil {
 			return fmt.Errorf("the read model's counts are damaged: %w", err)
@@ -226,7 +244,7 @@ func (w *writer) recountAll(ctx context.Context) error {
 			if c != (Count{}) {
 				t.grow(Dimension(by), int64(i))
 				t.touched[by] = append(t.touched[by], int64(i))
-				t.added[by][i] = Count{-c.Active, -c.Failed, -c.Completed, -c.Terminated}
+				t.added[by][i] = Count{-c.Active, -c.Failed, -c.Completed, -c.Terminated, -c.Suspended}
 			}
 		}
 	}

@@ -38,6 +38,9 @@ func TestCountsEqualTheRows(t *testing.T) {
 			case 0:
 				records = append(records, &record.Deletion{Of: record.KindProcessInstance, Key: key})
 			case 1, 2:
+				if random.IntN(4) == 0 {
+					state = "SUSPENDED"
+				}
 				d := definition(record.KindProcessInstance, key)
 				records = append(records, &record.ProcessInstance{
 					Key:         key,
@@ -124,8 +127,9 @@ func compareCounts(t *testing.T, s *Store) {
 		for _, c := range by {
 			want := map[int64]Count{}
 			table := tableOf[kind].Table
-			rows, err := s.Readers().Query("SELECT " + c.column + ", sum(state = 1 AND has_incident = 0), sum(state = 1 AND " +
-				"has_incident = 1), sum(state = 2), sum(state = 3) FROM " + table + " GROUP BY 1")
+			rows, err := s.Readers().Query("SELECT " + c.column + ", sum(state NOT IN (2, 3) AND has_incident = 0), " +
+				"sum(state NOT IN (2, 3) AND has_incident = 1), sum(state = 2), sum(state = 3), " +
+				"sum(state IS (SELECT id FROM text WHERE value = 'SUSPENDED')) FROM " + table + " GROUP BY 1")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -133,7 +137,7 @@ func compareCounts(t *testing.T, s *Store) {
 			for rows.Next() {
 				var number int64
 				var n Count
-				if err := rows.Scan(&number, &n.Active, &n.Failed, &n.Completed, &n.Terminated); err != nil {
+				if err := rows.Scan(&number, &n.Active, &n.Failed, &n.Completed, &n.Terminated, &n.Suspended); err != nil {
 					t.Fatal(err)
 				}
 				want[number] = n

@@ -22,20 +22,21 @@ func compactStrings(ctx context.Context, conn *sql.Conn) error {
 	collect := []string{"CREATE TEMP TABLE kept (old INTEGER PRIMARY KEY, new INTEGER)"}
 	renumber := []string{fmt.Sprintf("UPDATE kept SET new = n.new FROM (SELECT old, row_number() OVER (ORDER BY old) + "+
 		"%d AS new FROM kept) n WHERE n.old = kept.old",
-		seededTexts-1)}
+		FirstUnseededText-1)}
 	for _, t := range tables {
 		for _, c := range t.stored {
 			if c.Kind == KindInterned {
 				collect = append(collect, sqlite.InsertIfAbsent("kept",
-					fmt.Sprintf("SELECT DISTINCT %s, 0 FROM %s WHERE %[1]s >= %[3]d", c.Name, t.Table, seededTexts)))
+					fmt.Sprintf("SELECT DISTINCT %s, 0 FROM %s WHERE %[1]s >= %[3]d", c.Name, t.Table, FirstUnseededText)))
 				renumber = append(renumber, fmt.Sprintf(
-					"UPDATE %s SET %s = (SELECT new FROM kept WHERE old = %[2]s) WHERE %[2]s >= %d", t.Table, c.Name, seededTexts))
+					"UPDATE %s SET %s = (SELECT new FROM kept WHERE old = %[2]s) WHERE %[2]s >= %d",
+					t.Table, c.Name, FirstUnseededText))
 			}
 		}
 	}
 	renumber = append(renumber, fmt.Sprintf("DELETE FROM text WHERE id >= %d AND id NOT IN (SELECT old FROM kept)",
-		seededTexts),
-		fmt.Sprintf("UPDATE text SET id = (SELECT new FROM kept WHERE old = id) WHERE id >= %d", seededTexts))
+		FirstUnseededText),
+		fmt.Sprintf("UPDATE text SET id = (SELECT new FROM kept WHERE old = id) WHERE id >= %d", FirstUnseededText))
 	err := sqlite.ExecAtomically(ctx, conn, collect)
 	if err == nil {
 		err = conn.QueryRowContext(ctx, "SELECT count(*) FROM kept").Scan(&used)

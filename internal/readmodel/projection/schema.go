@@ -29,11 +29,11 @@ const (
 	TextErrorThrown
 	TextResolved
 	TextDefaultTenant
-	seededTexts
+	FirstUnseededText
 )
 
 // seeds lists the strings that every database interns at fixed numbers.
-var seeds = [seededTexts]string{
+var seeds = [FirstUnseededText]string{
 	TextActive: "ACTIVE", TextCompleted: "COMPLETED", TextTerminated: "TERMINATED", TextCreated: "CREATED",
 	TextFailed: "FAILED", TextErrorThrown: "ERROR_THROWN", TextResolved: "RESOLVED", TextDefaultTenant: "<default>",
 }

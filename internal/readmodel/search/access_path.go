@@ -51,13 +51,18 @@ const maxInstanceLookups = 5_000
 // countInState returns the part of a count that matches an equality condition on the state, or the whole count.
 func countInState(c projection.Count, conditions []Condition) int64 {
 	for _, condition := range conditions {
+		if selectsRunning(condition) {
+			return c.Active + c.Failed
+		}
 		if condition.Op != Eq || len(condition.Values) != 1 {
 			continue
 		}
 		switch {
 		case condition.Field != "state" && condition.Field != "elementInstanceState":
 		case condition.Values[0] == "ACTIVE":
-			return c.Active + c.Failed
+			return c.Active + c.Failed - c.Suspended
+		case condition.Values[0] == "SUSPENDED":
+			return c.Suspended
 		case condition.Values[0] == "COMPLETED":
 			return c.Completed
 		case condition.Values[0] == "TERMINATED":

@@ -127,6 +127,9 @@ func (w *dataset) addInstance() {
 		Tags:        w.words(),
 	}
 	p.RootKey = p.Key
+	if p.State == "ACTIVE" && len(w.instances)%3 == 0 {
+		p.State, p.SuspendedAt = "SUSPENDED", p.StartedAt+1
+	}
 	if len(w.elements) > 0 && w.rand.IntN(3) == 0 {
 		caller := pick(w, w.elements...)
 		p.ParentKey, p.ParentElement, p.RootKey = caller.ProcessInstance, caller.Key, caller.RootInstance

@@ -27,6 +27,13 @@ func excludeDeleted[T any](e *entity[T]) *entity[T] {
 	return e
 }
 
+// includeDeleted returns a copy of e that reverses excludeDeleted.
+func includeDeleted[T any](e *entity[T]) *entity[T] {
+	all := *e
+	all.baseCondition = ""
+	return &all
+}
+
 // childOfInstance declares that an entity's rows are indexed by their process instance.
 func childOfInstance[T any](e *entity[T]) *entity[T] {
 	e.hasInstanceIndex = true
@@ -54,6 +61,7 @@ var processInstances = func() *entity[record.ProcessInstance] {
 		definitionField("processDefinitionVersion", kindNumber, "version"),
 		definitionField("processDefinitionVersionTag", kindString, "version_tag"),
 		definitionField("processDefinitionKey", kindKey, "key"),
+		instanceStateField(),
 		batchOperationField("batchOperationId"),
 		batchOperationField("batchOperationKey"),
 		&field{name: "hasRetriesLeft", kind: kindBool, filterExpr: hasRetriesLeft},

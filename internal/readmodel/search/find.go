@@ -185,8 +185,8 @@ func (e *entity[T]) totalFromCounters(pc planContext, q Query) func(projection.C
 	}
 	states := 0
 	for _, c := range rest {
-		isState := c.Field == "state" && c.Op == Eq && slices.Contains([]any{"ACTIVE", "COMPLETED", "TERMINATED"},
-			c.Values[0])
+		isState := selectsRunning(c) || c.Field == "state" && c.Op == Eq &&
+			slices.Contains([]any{"ACTIVE", "SUSPENDED", "COMPLETED", "TERMINATED"}, c.Values[0])
 		if !isState && !selectsDefinitions(c) {
 			return nil
 		}

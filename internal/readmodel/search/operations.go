@@ -122,6 +122,16 @@ func (v *View) DecisionRequirement(ctx context.Context, key int64) (*record.Deci
 	return get(ctx, v, decisionRequirements, key)
 }
 
+// DecisionRequirementWithDeleted is like DecisionRequirement, but also finds one that was deleted without its history.
+func (v *View) DecisionRequirementWithDeleted(ctx context.Context, key int64) (*record.DecisionRequirements, error) {
+	return get(ctx, v, includeDeleted(decisionRequirements), key)
+}
+
+// DecisionDefinitionsWithDeleted is like DecisionDefinitions, but also finds those deleted without their history.
+func (v *View) DecisionDefinitionsWithDeleted(ctx context.Context, q Query) (Result[record.DecisionDefinition], error) {
+	return find(ctx, v, includeDeleted(decisionDefinitions), q, nil)
+}
+
 // DecisionInstances searches decision instances.
 func (v *View) DecisionInstances(ctx context.Context, q Query) (Result[record.DecisionInstance], error) {
 	return find(ctx, v, decisionInstances, q, nil)

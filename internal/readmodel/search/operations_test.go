@@ -219,7 +219,7 @@ func TestStatistics(t *testing.T) {
 			t.Errorf("elements of active instances of %d: %v, %v; want %v", d.Key, some, err, want)
 		}
 		mine := filter(w.instances, func(p record.ProcessInstance) bool {
-			return p.Definition.Key == d.Key && p.State == "ACTIVE"
+			return p.Definition.Key == d.Key && (p.State == "ACTIVE" || p.State == "SUSPENDED")
 		})
 		failed := filter(mine, func(p record.ProcessInstance) bool { return p.HasIncident })
 		if c := versions[d.Key]; c.WithIncident != int64(len(failed)) || c.WithoutIncident != int64(len(mine)-len(failed)) ||

@@ -41,6 +41,7 @@ func (w *dataset) processInstances() *oracle[record.ProcessInstance] {
 			"parentProcessInstanceKey":    func(r *T) any { return nilIfZero(r.ParentKey) },
 			"parentElementInstanceKey":    func(r *T) any { return nilIfZero(r.ParentElement) },
 			"startDate":                   func(r *T) any { return r.StartedAt },
+			"suspendedDate":               func(r *T) any { return nilIfZero(r.SuspendedAt) },
 			"endDate":                     func(r *T) any { return nilIfZero(r.EndedAt) },
 			"state":                       func(r *T) any { return r.State },
 			"hasIncident":                 func(r *T) any { return boolValue(r.HasIncident) },
