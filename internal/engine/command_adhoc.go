@@ -98,7 +98,7 @@ func (c *CompleteJob) completeAdHocJob(tx *Tx, n *Node, j *record.Job) *Rejectio
 	if rejection != nil {
 		return rejection
 	}
-	tx.Jobs.finish(n, j, jobCompleted)
+	c.finishJob(tx, n, j)
 	tx.Variables.propagate(n, c.Variables)
 	if r.Fulfilled {
 		fulfillAdHoc(tx, n, r.CancelRemaining, 0)

@@ -109,6 +109,7 @@ func emitDecisionInstance(
 	if n != nil {
 		i.ProcessDefinitionKey, i.ProcessInstanceKey = n.Model.Definition.Key, n.Instance.Process
 		i.RootProcessInstance, i.ElementInstanceKey = n.Instance.Root, n.Instance.Key
+		i.BusinessID = tx.Instances.Process(n.Instance.Process).BusinessID
 	}
 	for _, in := range d.Inputs {
 		i.Inputs = append(i.Inputs, record.DecisionInput{ID: in.ID, Name: in.Name, Value: string(in.Value.AppendJSON(nil))})

@@ -40,15 +40,11 @@ func (c *CreateInstance) Execute(tx *Tx, call Call) (any, *Rejection) {
 		return nil, Reject(InvalidState, "Process '%s' has no none start event, so it cannot be started by a command. "+
 			"Start it by its message, timer or signal, or with start instructions.", model.Definition.ID)
 	}
-	if r := checkStartElements(tx, model, starts, c.Variables); r != nil {
+	if r := c.checkStartElements(tx, model, starts); r != nil {
 		return nil, r
 	}
-	if c.BusinessID != "" && tx.engine.opts.UniqueBusinessIDs {
-		if other := tx.State.InstanceByBusinessID(model.Definition.TenantID, model.Definition.ID, c.BusinessID); other != 0 {
-			return nil, Reject(AlreadyExists, "Process '%s' already has an active instance with the business id '%s': %d. "+
-				"The id can be reused after that instance has ended.",
-				model.Definition.ID, c.BusinessID, other)
-		}
+	if r := checkBusinessIDIsFree(tx, model, c.BusinessID); r != nil {
+		return nil, r
 	}
 	p := &state.Process{
 		Tenant:     model.Definition.TenantID,
@@ -127,8 +123,8 @@ func (c *CreateInstance) resolveElements(m *Model, ids []string, instruction str
 }
 
 // checkStartElements rejects elements at which a process instance cannot start.
-func checkStartElements(tx *Tx, m *Model, starts []*bpmn.Element, doc JSONVariables) *Rejection {
-	vars := tenantJSONVariables{doc, m.Definition.TenantID}
+func (c *CreateInstance) checkStartElements(tx *Tx, m *Model, starts []*bpmn.Element) *Rejection {
+	vars := initialVariables{c.Variables, ExpressionOrigin{m.Definition.TenantID, tx.LastKey() + 1, c.BusinessID}}
 	for _, el := range starts {
 		switch {
 		case el.Type == bpmn.StartEvent || el.Type == bpmn.BoundaryEvent || el.Type == bpmn.AdHocInnerInstance:

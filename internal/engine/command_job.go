@@ -13,6 +13,7 @@ type CompleteJob struct {
 	AdHoc     *AdHocResult // result of an ad-hoc sub-process job
 
 	LeaseToken string // required if the job is leased
+	BusinessID string // optional; assigned to the process instance like AssignBusinessID
 }
 
 // Execute implements Command.
@@ -20,6 +21,9 @@ func (c *CompleteJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	n, j, r := tx.Jobs.forCommand(c.Key, c.LeaseToken, "completed")
 	if r == nil {
 		r = c.checkKind(j)
+	}
+	if r == nil && c.BusinessID != "" {
+		r = checkBusinessIDAssignment(tx, j.ProcessInstance, c.BusinessID)
 	}
 	if r != nil {
 		return nil, r
@@ -30,7 +34,7 @@ func (c *CompleteJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	case kindAdHocJob:
 		return nil, c.completeAdHocJob(tx, n, j)
 	}
-	tx.Jobs.finish(n, j, jobCompleted)
+	c.finishJob(tx, n, j)
 	if j.JobKind == kindExecutionJob {
 		completeExecutionListener(tx, n, c.Variables)
 		return nil, nil
@@ -38,6 +42,14 @@ func (c *CompleteJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	n.Instance.Payload = c.Variables
 	tx.Schedule(n.Instance.Root, Step{Op: opComplete, Key: n.Instance.Key})
 	return nil, nil
+}
+
+// finishJob completes j and assigns the business id, after all checks have passed.
+func (c *CompleteJob) finishJob(tx *Tx, n *Node, j *record.Job) {
+	tx.Jobs.finish(n, j, jobCompleted)
+	if c.BusinessID != "" {
+		assignBusinessID(tx, j.ProcessInstance, c.BusinessID)
+	}
 }
 
 // checkKind rejects a result that does not apply to the kind of job. Ignoring it could turn a denial into an approval.

@@ -14,6 +14,7 @@ type PublishMessage struct {
 	TimeToLive     int64 // milliseconds
 	Variables      []byte
 	Tenant         string
+	BusinessID     string // given to started instances, and required of subscriptions; optional
 }
 
 // Published is the response to PublishMessage.
@@ -30,7 +31,7 @@ func (c *PublishMessage) Execute(tx *Tx, _ Call) (any, *Rejection) {
 			"The id can be reused after that message has expired.", c.ID, c.Name, c.CorrelationKey)
 	}
 	m := &state.Message{Key: tx.NewKey(), Name: c.Name, CorrelationKey: c.CorrelationKey, ID: c.ID, Tenant: tenant,
-		Variables: c.Variables, ExpiresAt: tx.now + c.TimeToLive}
+		Variables: c.Variables, ExpiresAt: tx.now + c.TimeToLive, BusinessID: c.BusinessID}
 	if c.TimeToLive > 0 {
 		tx.State.Messages.Put(m)
 		noteDueTime(tx, m.ExpiresAt)
@@ -45,7 +46,7 @@ func (c *PublishMessage) Execute(tx *Tx, _ Call) (any, *Rejection) {
 // deliverToSubscribers delivers m to one waiting instance of each process that is not in reached, and returns reached
 // extended by those process ids. The first delivery responds to request.
 func deliverToSubscribers(tx *Tx, m *state.Message, request uint64, reached []string) []string {
-	for _, s := range tx.State.Subscriptions.IdlePerProcess(m.Tenant, m.Name, m.CorrelationKey) {
+	for _, s := range tx.State.Subscriptions.IdlePerProcess(m) {
 		if slices.Contains(reached, s.ProcessID) {
 			continue
 		}
@@ -64,13 +65,16 @@ func startByMessage(tx *Tx, m *state.Message, reached []string) (first int64, al
 		if model == nil {
 			continue
 		}
-		if slices.Contains(reached, model.Definition.ID) ||
-			m.CorrelationKey != "" && tx.State.Messages.IsStartLocked(m.Tenant, model.Definition.ID, m.CorrelationKey) {
+		if slices.Contains(reached, model.Definition.ID) || isStartLocked(tx, m, model.Definition.ID) {
 			m.PendingStarts = append(m.PendingStarts, model.Definition.ID)
 			continue
 		}
 		reached = append(reached, model.Definition.ID)
-		key := startAtMessageEvent(tx, model, s.Element, m)
+		if needsReservation(tx, m) {
+			requestReservation(tx, m, model.Definition.ID)
+			continue
+		}
+		key := startAtMessageEvent(tx, model, s.Element, m, 0)
 		if first == 0 {
 			first = key
 		}
@@ -78,8 +82,14 @@ func startByMessage(tx *Tx, m *state.Message, reached []string) (first int64, al
 	return first, reached
 }
 
-// startAtMessageEvent creates a process instance at a message start event and returns its key.
-func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message) int64 {
+// isStartLocked reports whether an active instance of a process was started with the correlation key of m.
+func isStartLocked(tx *Tx, m *state.Message, processID string) bool {
+	return m.CorrelationKey != "" && tx.State.Messages.IsStartLocked(m.Tenant, processID, m.CorrelationKey)
+}
+
+// startAtMessageEvent creates a process instance at a message start event and returns its key. reservedOn is the other
+// partition that has reserved its business id, or 0.
+func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message, reservedOn int32) int64 {
 	markCorrelated(tx, m, model.Definition.ID)
 	p := &state.Process{
 		Tenant:         m.Tenant,
@@ -87,6 +97,9 @@ func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message) 
 		MessageName:    m.Name,
 		CorrelationKey: m.CorrelationKey,
 		StartedBy:      m.Key,
+
+		BusinessID:          m.BusinessID,
+		BusinessIDPartition: reservedOn,
 	}
 	n := tx.Lifecycle.createInstance(model, p, 0)
 	if m.CorrelationKey != "" {
@@ -100,15 +113,21 @@ func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message) 
 // buffered message that was blocked by it then starts the latest version of the process.
 func ReleaseStartLock(tx *Tx, p *state.Process, ended *Model) {
 	tx.State.Messages.UnlockStart(p.Tenant, p.ProcessID, p.CorrelationKey)
-	model := tx.Definitions.ReadableModel(tx.Definitions.latestKey(p.Tenant, p.ProcessID))
+	after := int64(0)
+	// Older messages may be pending if another version has start events for them, or if they waited for a business id.
+	if tx.Definitions.latestKey(p.Tenant, p.ProcessID) == ended.Definition.Key && !tx.Options().UniqueBusinessIDs {
+		after = p.StartedBy
+	}
+	startPendingMessage(tx, p.Tenant, p.ProcessID, p.CorrelationKey, after)
+}
+
+// startPendingMessage starts a process with the oldest message above after that waited for a start lock, which is free.
+func startPendingMessage(tx *Tx, tenant, processID, correlationKey string, after int64) {
+	model := tx.Definitions.ReadableModel(tx.Definitions.latestKey(tenant, processID))
 	if model == nil {
 		return
 	}
-	after := int64(0)
-	if model.Definition.Key == ended.Definition.Key { // another version may have start events for older messages
-		after = p.StartedBy
-	}
-	isPending := func(m *state.Message) bool { return slices.Contains(m.PendingStarts, p.ProcessID) }
+	isPending := func(m *state.Message) bool { return slices.Contains(m.PendingStarts, processID) }
 	var next *state.Message
 	var element int32
 	for _, el := range model.Process.MessageStarts {
@@ -116,18 +135,22 @@ func ReleaseStartLock(tx *Tx, p *state.Process, ended *Model) {
 		if f != nil {
 			continue
 		}
-		m := oldestBuffered(tx, p.Tenant, name, p.CorrelationKey, p.ProcessID, after, isPending)
+		m := oldestBuffered(tx, tenant, name, correlationKey, processID, after, isPending)
 		if m != nil && (next == nil || m.Key < next.Key) {
 			next, element = m, int32(el.Index)
 		}
 	}
-	if next != nil {
-		startAtMessageEvent(tx, model, element, next)
+	switch {
+	case next == nil:
+	case needsReservation(tx, next):
+		requestReservation(tx, next, processID)
+	default:
+		startAtMessageEvent(tx, model, element, next, 0)
 	}
 }
 
 // oldestBuffered returns the oldest buffered message with a key above after that has not been correlated to the process
-// and passes the optional filter. It returns nil if there is none.
+// and passes the filter. It returns nil if there is none.
 func oldestBuffered(
 	tx *Tx, tenant, name, correlationKey, processID string, after int64, filter func(*state.Message) bool,
 ) (oldest *state.Message) {
@@ -135,7 +158,7 @@ func oldestBuffered(
 		if tx.State.Messages.IsCorrelated(key, processID) { // checked first because it avoids decoding the message
 			return true
 		}
-		if m := tx.State.Messages.Get(key); m != nil && m.ExpiresAt > tx.now && (filter == nil || filter(m)) {
+		if m := tx.State.Messages.Get(key); m != nil && m.ExpiresAt > tx.now && filter(m) {
 			oldest = m
 		}
 		return oldest == nil
@@ -149,6 +172,7 @@ type CorrelateMessage struct {
 	CorrelationKey string
 	Variables      []byte
 	Tenant         string
+	BusinessID     string // see PublishMessage
 }
 
 // Correlated is the response to CorrelateMessage.
@@ -158,18 +182,28 @@ type Correlated struct {
 	Tenant          string
 }
 
-// Execute implements Command.
-func (c *CorrelateMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
-	m := &state.Message{
+// Message returns the message to correlate, without a key.
+func (c *CorrelateMessage) Message() *state.Message {
+	return &state.Message{
 		Name:           c.Name,
 		CorrelationKey: c.CorrelationKey,
 		Tenant:         TenantOrDefault(c.Tenant),
 		Variables:      c.Variables,
+		BusinessID:     c.BusinessID,
 	}
+}
+
+// Execute implements Command.
+func (c *CorrelateMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
+	m := c.Message()
 	if !canCorrelate(tx, m) {
-		return nil, rejectNoSubscription(c.Name, c.CorrelationKey)
+		return nil, rejectNoSubscription(m)
 	}
 	m.Key = tx.NewKey()
+	if needsReservation(tx, m) {
+		correlateWithReservations(tx, m, call.Request)
+		return deferred, nil
+	}
 	started, reached := startByMessage(tx, m, nil)
 	request := call.Request
 	if started != 0 {
@@ -186,16 +220,17 @@ func (c *CorrelateMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
 func canCorrelate(tx *Tx, m *state.Message) bool {
 	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
 		if model := tx.Definitions.ReadableModel(s.Definition); model != nil &&
-			(m.CorrelationKey == "" || !tx.State.Messages.IsStartLocked(m.Tenant, model.Definition.ID, m.CorrelationKey)) {
+			!isStartLocked(tx, m, model.Definition.ID) {
 			return true
 		}
 	}
-	return len(tx.State.Subscriptions.IdlePerProcess(m.Tenant, m.Name, m.CorrelationKey)) > 0
+	return len(tx.State.Subscriptions.IdlePerProcess(m)) > 0
 }
 
 // expireMessage deletes a buffered message whose time to live has passed.
 func expireMessage(tx *Tx, key int64) {
 	if m := tx.State.Messages.Get(key); m != nil {
 		tx.State.Messages.Delete(m)
+		withdrawReservations(tx, m)
 	}
 }

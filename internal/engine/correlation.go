@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"maps"
+
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -36,7 +38,7 @@ func CorrelationPartition(correlationKey string, partitions int32) int32 {
 func (ss *Subscriptions) openMessage(n *Node, c *EventSpec) {
 	s := &state.ProcessSub{Key: ss.tx.NewKey(), Instance: n.Instance.Key, Element: int32(c.el.Index), Name: c.name,
 		CorrelationKey: c.key, Partition: ss.partitionOf(c.key), Interrupting: TriggersOnce(n.Element, c.el),
-		State: "CREATED", UpdatedAt: ss.tx.now}
+		State: "CREATED", UpdatedAt: ss.tx.now, BusinessID: ss.tx.Instances.Process(n.Instance.Process).BusinessID}
 	ss.tx.State.Subscriptions.PutProcessSub(s)
 	ss.Emit(n, s, "CREATED")
 	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &openSubscription{
@@ -51,6 +53,7 @@ func (ss *Subscriptions) openMessage(n *Node, c *EventSpec) {
 			Element:        s.Element,
 			Interrupting:   s.Interrupting,
 			Partition:      ss.tx.engine.opts.Partition,
+			BusinessID:     s.BusinessID,
 		},
 	})
 }
@@ -82,7 +85,7 @@ func (m *openSubscription) Handle(tx *Tx, from int32) {
 
 // deliverBuffered delivers the oldest buffered message that has not been correlated to the process of s.
 func deliverBuffered(tx *Tx, s *state.MessageSub) {
-	if m := oldestBuffered(tx, s.Tenant, s.Name, s.CorrelationKey, s.ProcessID, s.After, nil); m != nil {
+	if m := oldestBuffered(tx, s.Tenant, s.Name, s.CorrelationKey, s.ProcessID, s.After, s.Accepts); m != nil {
 		deliverMessage(tx, s, m, 0)
 	}
 }
@@ -96,7 +99,7 @@ func deliverMessage(tx *Tx, s *state.MessageSub, m *state.Message, request uint6
 		evictIfFull(tx.engine.correlatedUpTo)
 		tx.engine.correlatedUpTo[s.Target()] = s.After
 	}
-	s.Message, s.Request, s.MessageVars = m.Key, request, m.Variables
+	s.Message, s.Request, s.MessageVars, s.ByBusinessID = m.Key, request, m.Variables, m.BusinessID != ""
 	tx.State.Subscriptions.PutMessage(s)
 	tx.Send(s.Partition, &delivery{
 		Key:       s.Key,
@@ -186,6 +189,7 @@ func (m *delivery) Handle(tx *Tx, from int32) {
 		MessageKey:      m.Message,
 		MessageName:     s.Name,
 		CorrelationKey:  s.CorrelationKey,
+		BusinessID:      s.BusinessID,
 		CorrelatedAt:    tx.now,
 		Partition:       tx.engine.opts.Partition,
 		DefinitionKey:   n.Model.Definition.Key,
@@ -262,7 +266,9 @@ func (m *deliveryRejected) Handle(tx *Tx, _ int32) {
 	}
 	tx.State.Subscriptions.DeleteMessage(s)
 	tx.State.Messages.UnmarkCorrelated(m.Message, s.ProcessID)
-	delete(tx.engine.correlatedUpTo, s.Target())
+	maps.DeleteFunc(tx.engine.correlatedUpTo, func(t state.CorrelationTarget, _ int64) bool {
+		return t.CorrelationKey == s.CorrelationKey && t.Name == s.Name // for every business id
+	})
 	message := tx.State.Messages.Get(m.Message)
 	if message == nil { // not buffered: rebuild it for the other subscriptions
 		message = &state.Message{
@@ -272,8 +278,11 @@ func (m *deliveryRejected) Handle(tx *Tx, _ int32) {
 			Tenant:         s.Tenant,
 			Variables:      s.MessageVars,
 		}
+		if s.ByBusinessID {
+			message.BusinessID = s.BusinessID
+		}
 	}
-	if other := tx.State.Subscriptions.OldestIdle(s.Tenant, s.Name, s.CorrelationKey, s.ProcessID); other != nil {
+	if other := tx.State.Subscriptions.OldestIdle(message, s.ProcessID); other != nil {
 		deliverMessage(tx, other, message, s.Request)
 		return
 	}
@@ -283,13 +292,17 @@ func (m *deliveryRejected) Handle(tx *Tx, _ int32) {
 			tx.State.Subscriptions.PutMessage(other)
 		}
 	})
-	tx.Reply(s.Request, nil, rejectNoSubscription(s.Name, s.CorrelationKey))
+	tx.Reply(s.Request, nil, rejectNoSubscription(message))
 }
 
-func rejectNoSubscription(name, correlationKey string) *Rejection {
-	return Reject(NotFound, "No subscription matches the message with name '%s' and correlation key '%s'. "+
-		"A correlated message is not buffered; publish it (POST /v2/messages/publication) to keep it for later.", name,
-		correlationKey)
+func rejectNoSubscription(m *state.Message) *Rejection {
+	businessID := ""
+	if m.BusinessID != "" {
+		businessID = ", business id '" + m.BusinessID + "'"
+	}
+	return Reject(NotFound, "No subscription matches the message with name '%s'%s and correlation key '%s'. "+
+		"A correlated message is not buffered; publish it (POST /v2/messages/publication) to keep it for later.", m.Name,
+		businessID, m.CorrelationKey)
 }
 
 // MoveSubscription updates a subscription on the message's partition after its element instance was migrated.

@@ -35,8 +35,8 @@ func (lc *Lifecycle) createInstance(m *Model, p *state.Process, root int64) *Nod
 	if root == 0 {
 		root = p.Key
 		lc.tx.metrics.usage(p.Tenant).ProcessInstances++
-		if p.BusinessID != "" {
-			lc.tx.State.AddBusinessID(p.Tenant, p.ProcessID, p.BusinessID, p.Key)
+		if p.BusinessID != "" && p.BusinessIDPartition == 0 {
+			lc.tx.State.BusinessIDs.Add(p.ScopedBusinessID(), p.Key)
 		}
 	}
 	inst := &state.Instance{

@@ -41,6 +41,9 @@ func (callActivity) begin(tx *Tx, n *Node) (bool, *Failure) {
 	}
 	p := &state.Process{Parent: n.Instance.Process, ParentElement: n.Instance.Key, Depth: parent.Depth + 1,
 		Tenant: parent.Tenant, ProcessID: m.Definition.ID, Tags: parent.Tags}
+	if p.BusinessID, f = childBusinessID(tx, n); f != nil {
+		return false, f
+	}
 	child := tx.Lifecycle.createInstance(m, p, n.Instance.Root)
 	n.Instance.Called = child.Instance.Key
 	tx.Instances.MarkDirty(n.Instance)

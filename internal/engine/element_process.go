@@ -70,7 +70,7 @@ func onProcessEnded(tx *Tx, n *Node, finalState string) {
 	p := tx.Instances.Process(n.Instance.Key)
 	tx.State.DeleteProcess(p.Key)
 	if p.BusinessID != "" && p.Parent == 0 {
-		tx.State.RemoveBusinessID(p.Tenant, p.ProcessID, p.BusinessID, p.Key)
+		ReleaseBusinessID(tx, p)
 	}
 	delete(tx.Instances.processes, p.Key)
 	tx.State.RemoveFromDefinition(n.Model.Definition.Key, p.Key)

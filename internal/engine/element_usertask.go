@@ -87,6 +87,7 @@ func (ut *UserTasks) Prepare(n *Node) (*state.UserTask, *Failure) {
 		ElementID:         n.Element.ID,
 		TenantID:          p.Tenant,
 		Tags:              p.Tags,
+		BusinessID:        p.BusinessID,
 	}}
 	if t.Name == "" {
 		t.Name = n.Element.ID

@@ -51,7 +51,7 @@ type Engine struct {
 	models           modelCache[*Model]                // by process definition key
 	decisions        modelCache[*dmn.Requirements]     // by resource key
 	latestVersions   map[string]int64                  // definition key by tenant and process id
-	clusterVariables map[string]feel.Value             // value of the "camunda" variable by tenant
+	clusterVariables map[string]feel.Value             // value of camunda.vars by tenant
 	directory        *identity.Directory               // nil until loaded
 	listeners        []*state.GlobalListener           // nil until loaded
 	jobRanges        map[JobQueue]jobRanges            // where activatable jobs may be

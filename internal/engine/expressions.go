@@ -27,13 +27,13 @@ const (
 // environment returns the environment for an expression that reads the given names, or any name if names is nil.
 func (ex *Expressions) environment(vars feel.Variables, names []string) *feel.Environment {
 	env := ex.baseEnvironment()
-	if names == nil || slices.Contains(names, ClusterVariableRoot) {
-		env.Fallback = clusterVariableSource{ex.tx, vars}
+	if names == nil || slices.Contains(names, ContextRoot) {
+		env.Fallback = contextSource{ex.tx, vars}
 	}
 	return env
 }
 
-// baseEnvironment returns an environment without cluster variables.
+// baseEnvironment returns an environment without ContextRoot.
 func (ex *Expressions) baseEnvironment() *feel.Environment {
 	if ex.budget == nil { // all expressions of a step share one budget, which bounds the step's duration
 		ex.budget = feel.NewBudget(ex.tx.engine.opts.Limits)

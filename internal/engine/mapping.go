@@ -33,8 +33,8 @@ func (vs *Variables) reapplyInputs(n *Node) *Failure {
 	return vs.mapInputs(n, mappings, variablesBeforeInputs{vs.InScope(n.Instance.Key)})
 }
 
-func (vs *Variables) mapInputs(n *Node, mappings []bpmn.Mapping, source tenantVariables) *Failure {
-	results := mappingResults{tenantVariables: source}
+func (vs *Variables) mapInputs(n *Node, mappings []bpmn.Mapping, source originVariables) *Failure {
+	results := mappingResults{originVariables: source}
 	if f := vs.evaluateMappings(mappings, &results); f != nil {
 		return f
 	}
@@ -127,11 +127,11 @@ func (vs *Variables) prepareOutputRetry(n *Node, result []byte, lastKey int64) {
 func (vs *Variables) mapOutputs(n *Node) *Failure {
 	target := vs.outputScope(n)
 	results := mappingResults{
-		tenantVariables: vs.InScope(n.Instance.Key),
+		originVariables: vs.InScope(n.Instance.Key),
 		mergeInto:       vs.InScope(target.Instance.Key),
 	}
 	if len(n.Instance.Inherited) > 0 {
-		results.tenantVariables = variablesAfterCall{vs.InScope(n.Instance.Key), n.Instance.Inherited}
+		results.originVariables = variablesAfterCall{vs.InScope(n.Instance.Key), n.Instance.Inherited}
 	}
 	if f := vs.evaluateMappings(n.Element.Outputs, &results); f != nil {
 		return f
@@ -202,15 +202,9 @@ func (vs *Variables) evaluateMappings(mappings []bpmn.Mapping, results *mappingR
 	return nil
 }
 
-// tenantVariables are variables that belong to a tenant, which selects the visible cluster variables.
-type tenantVariables interface {
-	feel.Variables
-	tenantScoped
-}
-
 // mappingResults collects the results of a list of mappings and makes them visible to the mappings that follow.
 type mappingResults struct {
-	tenantVariables                // what the element saw before the first mapping
+	originVariables                // what the element saw before the first mapping
 	mergeInto       feel.Variables // holds the objects that nested targets are merged into; nil for input mappings
 	byName          map[string]mappingResult
 	order           []string // keys of byName, in order of first assignment
@@ -230,7 +224,7 @@ func (m *mappingResults) Lookup(name string) (feel.Value, bool) {
 	r, ok := m.byName[name]
 	switch {
 	case !ok:
-		return m.tenantVariables.Lookup(name)
+		return m.originVariables.Lookup(name)
 	case m.mergeInto == nil && name != m.currentTarget:
 		return r.value, true // a new local variable shadows the outer one completely
 	}
@@ -244,7 +238,7 @@ func (m *mappingResults) assign(path []string, value feel.Value) {
 	if !ok {
 		m.order = append(m.order, name)
 		if len(properties) > 0 {
-			r.overlay, _ = m.tenantVariables.Lookup(name)
+			r.overlay, _ = m.originVariables.Lookup(name)
 			if m.mergeInto != nil {
 				r.value, _ = m.mergeInto.Lookup(name)
 			}

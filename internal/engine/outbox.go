@@ -51,6 +51,7 @@ const (
 	kindMoveSubscription  = 20
 	KindBatchItemRequest  = 21
 	kindBatchItemResult   = 22
+	kindReservation       = 30
 )
 
 // newPartitionMessage returns an empty message of a kind that this package handles, or nil.
@@ -72,6 +73,8 @@ func newPartitionMessage(kind byte) PartitionMessage {
 		return new(definitionDrained)
 	case kindSignal:
 		return new(signalMessage)
+	case kindReservation:
+		return new(reservation)
 	case kindPublication:
 		return new(publication)
 	case kindBatchItemResult:

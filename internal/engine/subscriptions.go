@@ -217,6 +217,7 @@ func (ss *Subscriptions) Emit(n *Node, s *state.ProcessSub, st string) {
 		State:           st,
 		MessageName:     s.Name,
 		CorrelationKey:  s.CorrelationKey,
+		BusinessID:      s.BusinessID,
 		UpdatedAt:       ss.tx.now,
 		TenantID:        n.Model.Definition.TenantID,
 	})

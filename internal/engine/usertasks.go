@@ -194,7 +194,7 @@ func (c *CompleteJob) completeTaskListener(tx *Tx, n *Node, j *record.Job) *Reje
 	if c.Task != nil && c.Task.Denied {
 		j.Denied, j.DeniedReason = true, c.Task.Reason
 	}
-	tx.Jobs.finish(n, j, jobCompleted)
+	c.finishJob(tx, n, j)
 	tx.UserTasks.applyListenerResult(n, t, tr, c.Task)
 	return nil
 }

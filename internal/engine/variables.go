@@ -221,11 +221,12 @@ func (s ScopeVariables) Lookup(name string) (feel.Value, bool) {
 	return feel.TrustedJSON(raw), true
 }
 
-func (s ScopeVariables) tenant() string {
+func (s ScopeVariables) origin() ExpressionOrigin {
 	if i := s.tx.Instances.Get(s.scope); i != nil {
-		return s.tx.Definitions.Model(i.Definition).Definition.TenantID
+		p := s.tx.Instances.Process(i.Process)
+		return ExpressionOrigin{p.Tenant, p.Key, p.BusinessID}
 	}
-	return DefaultTenant
+	return ExpressionOrigin{Tenant: DefaultTenant}
 }
 
 // JSONVariables exposes the fields of a JSON object to expressions.
@@ -247,4 +248,12 @@ type tenantJSONVariables struct {
 	tenantID string
 }
 
-func (o tenantJSONVariables) tenant() string { return o.tenantID }
+func (o tenantJSONVariables) origin() ExpressionOrigin { return ExpressionOrigin{Tenant: o.tenantID} }
+
+// initialVariables are the variables of a process instance that is about to be created.
+type initialVariables struct {
+	JSONVariables
+	instance ExpressionOrigin
+}
+
+func (v initialVariables) origin() ExpressionOrigin { return v.instance }

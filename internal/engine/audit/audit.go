@@ -18,10 +18,12 @@ RESUME PROCESS_INSTANCE: resumeProcessInstance
 MODIFY PROCESS_INSTANCE: modifyProcessInstance
 MIGRATE PROCESS_INSTANCE: migrateProcessInstance
 DELETE PROCESS_INSTANCE: deleteProcessInstance
+UPDATE PROCESS_INSTANCE: assignProcessInstanceBusinessId
 CREATE VARIABLE: createElementInstanceVariables
 RESOLVE INCIDENT: resolveIncident
 CREATE BATCH: resolveProcessInstanceIncidents deleteDecisionInstancesBatchOperation resolveIncidentsBatchOperation
 CREATE BATCH: suspendProcessInstancesBatchOperation resumeProcessInstancesBatchOperation
+CREATE BATCH: updateJobsBatchOperation
 CREATE BATCH: cancelProcessInstancesBatchOperation migrateProcessInstancesBatchOperation
 CREATE BATCH: modifyProcessInstancesBatchOperation deleteProcessInstancesBatchOperation
 SUSPEND BATCH: suspendBatchOperation
@@ -86,7 +88,8 @@ func parseActions(text string) map[string]Action {
 
 // Write completes an entry with the action, caller and result, and emits it.
 func Write(tx *engine.Tx, e *record.Audit, a Action, caller engine.Caller, rejection *engine.Rejection) {
-	e.Key, e.At, e.EntityType, e.Category = tx.NewKey(), tx.Now(), cmp.Or(e.EntityType, a.Entity), a.Category
+	e.Key, e.At, e.EntityType = tx.NewKey(), tx.Now(), cmp.Or(e.EntityType, a.Entity)
+	e.Category = cmp.Or(e.Category, a.Category)
 	e.Operation, e.Result = cmp.Or(e.Operation, a.operation), cmp.Or(e.Result, "SUCCESS")
 	if rejection != nil {
 		e.Result, e.Description = "FAIL", string(rejection.Code)

@@ -17,6 +17,7 @@ var CreateOperations = map[string]string{
 	record.BatchSuspend:         "suspendProcessInstancesBatchOperation",
 	record.BatchResume:          "resumeProcessInstancesBatchOperation",
 	record.BatchResolve:         "resolveIncidentsBatchOperation",
+	record.BatchUpdateJobs:      "updateJobsBatchOperation",
 	record.BatchMigrate:         "migrateProcessInstancesBatchOperation",
 	record.BatchModify:          "modifyProcessInstancesBatchOperation",
 	record.BatchDelete:          "deleteProcessInstancesBatchOperation",
@@ -29,6 +30,7 @@ var itemOperations = map[string]string{
 	record.BatchSuspend:         "suspendProcessInstance",
 	record.BatchResume:          "resumeProcessInstance",
 	record.BatchResolve:         "resolveIncident",
+	record.BatchUpdateJobs:      "updateJob",
 	record.BatchMigrate:         "migrateProcessInstance",
 	record.BatchModify:          "modifyProcessInstance",
 	record.BatchDelete:          "deleteProcessInstance",
@@ -44,6 +46,8 @@ type Create struct {
 	// Resource is the deleted process definition or decision requirements whose history the operation deletes, or 0.
 	// The read model deletes it together with its last instance.
 	Resource int64
+
+	JobUpdate engine.UpdateJob // the changes of a job update; its key and lease token are not used
 }
 
 // Operation returns the API operation id of the command.
@@ -122,7 +126,7 @@ type AddItems struct {
 	Cursor []byte // opaque position of the search; empty on the last page
 }
 
-// Item identifies a process instance, incident or decision instance to process.
+// Item identifies a process instance, incident, job or decision instance to process.
 type Item struct {
 	Key, ProcessInstance, RootInstance int64
 	TenantID, DefinitionID             string // DefinitionID is the process or decision id

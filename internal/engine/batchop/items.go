@@ -13,19 +13,21 @@ import (
 // maxOpenItems bounds the items of a batch operation that are in progress at the same time.
 const maxOpenItems = 64
 
-// itemPlan holds the migration or modification instructions that apply to every item.
+// itemPlan holds the instructions that apply to every item.
 type itemPlan struct {
-	Target   int64
-	Mappings []migration.Mapping
+	Target    int64
+	Mappings  []migration.Mapping
+	JobUpdate engine.UpdateJob
 }
 
 func (p *itemPlan) Fields(c *codec.Codec) {
 	c.Int64(&p.Target)
 	codec.Slice(c, &p.Mappings, func(c *codec.Codec, m *migration.Mapping) { c.String(&m.From); c.String(&m.To) })
+	visitJobUpdate(c, &p.JobUpdate)
 }
 
 // EncodePlan encodes the instructions of c for ItemRequest.Plan.
-func EncodePlan(c *Create) []byte { return codec.Encode(&itemPlan{c.Target, c.Mappings}) }
+func EncodePlan(c *Create) []byte { return codec.Encode(&itemPlan{c.Target, c.Mappings, c.JobUpdate}) }
 
 // Continue starts the next items of a batch operation, or cancels them if it has ended early. After the last item it
 // removes the operation from the state.
@@ -131,6 +133,8 @@ func (m *ItemRequest) auditEntries(tx *engine.Tx) []record.Audit {
 		entry.ProcessInstance, entry.DefinitionID = m.Item, m.DefinitionID
 	case record.BatchDeleteDecisions:
 		entry.DecisionID = m.DefinitionID
+	case record.BatchUpdateJobs:
+		return jobUpdateEntry(tx, m.Item)
 	case record.BatchResolve:
 		return audit.IncidentEntry(tx, m.Item)
 	default:
@@ -168,6 +172,9 @@ func (m *ItemRequest) prepareCommand(tx *engine.Tx) engine.Command {
 		return &engine.SuspendInstance{Key: m.Item}
 	case record.BatchResume:
 		return &engine.ResumeInstance{Key: m.Item}
+	case record.BatchUpdateJobs:
+		plan.JobUpdate.Key = m.Item
+		return &plan.JobUpdate
 	case record.BatchMigrate:
 		return &migration.MigrateInstance{Key: m.Item, Target: plan.Target, Mapping: plan.Mappings}
 	case record.BatchModify:

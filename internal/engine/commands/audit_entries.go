@@ -30,6 +30,12 @@ func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
 		return taskEntry(tx, c.Key, cmp.Or(c.Action, "update"))
 	case *engine.CompleteTask:
 		return taskEntry(tx, c.Key, cmp.Or(c.Action, "complete"))
+	case *engine.AssignBusinessID:
+		return businessIDEntry(tx, c.Key, c.BusinessID)
+	case *engine.CompleteJob:
+		if j := tx.State.Job(c.Key); j != nil {
+			return businessIDEntry(tx, j.ProcessInstance, c.BusinessID)
+		}
 	case *engine.ResolveIncident:
 		return audit.IncidentEntry(tx, c.Key)
 	case *engine.CancelInstance:
@@ -75,6 +81,14 @@ func batchOperationEntry(tx *engine.Tx, key int64) []record.Audit {
 		return nil
 	}
 	return []record.Audit{{EntityKey: audit.FormatKey(key), BatchKey: audit.FormatKey(key), BatchType: o.Type}}
+}
+
+func businessIDEntry(tx *engine.Tx, instance int64, id string) []record.Audit {
+	e := audit.InstanceEntry(tx, instance)
+	if e != nil {
+		e[0].Description = "business id " + id
+	}
+	return e
 }
 
 func taskEntry(tx *engine.Tx, key int64, description string) []record.Audit {

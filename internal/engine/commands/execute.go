@@ -13,6 +13,9 @@ func execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.
 	if _, creates := cmd.(*engine.CreateInstance); creates && call.Caller.ID == "" {
 		isAudited = false // anonymous creations are very frequent and add nothing to the instance's own record
 	}
+	if c, ok := cmd.(*engine.CompleteJob); ok && c.BusinessID != "" {
+		a, isAudited = audit.Actions["assignProcessInstanceBusinessId"]
+	}
 	var entries []record.Audit
 	if isAudited {
 		entries = entriesBefore(tx, cmd)

@@ -102,13 +102,14 @@ func resourceSubject(tx *engine.Tx, key int64) []identity.Subject {
 }
 
 // correlationSubjects returns the processes that a message would start or be correlated to.
-func correlationSubjects(tx *engine.Tx, tenant, name, correlationKey string) (all []identity.Subject) {
-	for _, s := range tx.State.Subscriptions.MessageStarts(tenant, name) {
+func correlationSubjects(tx *engine.Tx, c *engine.CorrelateMessage) (all []identity.Subject) {
+	m := c.Message()
+	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
 		if model := tx.Definitions.ReadableModel(s.Definition); model != nil {
 			all = append(all, identity.Subject{ID: model.Definition.ID, Only: []identity.Permission{"CREATE_PROCESS_INSTANCE"}})
 		}
 	}
-	for _, s := range tx.State.Subscriptions.IdlePerProcess(tenant, name, correlationKey) {
+	for _, s := range tx.State.Subscriptions.IdlePerProcess(m) {
 		all = append(all, identity.Subject{ID: s.ProcessID, Only: []identity.Permission{"UPDATE_PROCESS_INSTANCE"}})
 	}
 	if len(all) == 0 {

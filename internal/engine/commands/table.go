@@ -96,6 +96,12 @@ var table = indexByType(
 	command(func(c *engine.SetVariables) Traits {
 		return Traits{Operation: "createElementInstanceVariables", Route: byKey(c.Scope)}
 	}, func(tx *engine.Tx, c *engine.SetVariables) []identity.Subject { return instanceSubject(tx, c.Scope) }),
+	command(func(c *engine.AssignBusinessID) Traits {
+		return Traits{Operation: "assignProcessInstanceBusinessId", Route: byKey(c.Key)}
+	}, func(tx *engine.Tx, c *engine.AssignBusinessID) []identity.Subject { return instanceSubject(tx, c.Key) }),
+	command(func(c *engine.ReadScope) Traits { // needs the same permission as reading a variable
+		return Traits{Operation: "getVariable", Route: byKey(c.Key)}
+	}, func(tx *engine.Tx, c *engine.ReadScope) []identity.Subject { return instanceSubject(tx, c.Key) }),
 	command(func(c *engine.ActivateActivities) Traits {
 		return Traits{Operation: "activateAdHocSubProcessActivities", Route: byKey(c.AdHoc)}
 	}, func(tx *engine.Tx, c *engine.ActivateActivities) []identity.Subject {
@@ -184,7 +190,7 @@ var table = indexByType(
 			StartsWork: true,
 		}
 	}, func(tx *engine.Tx, c *engine.CorrelateMessage) []identity.Subject {
-		return correlationSubjects(tx, engine.TenantOrDefault(c.Tenant), c.Name, c.CorrelationKey)
+		return correlationSubjects(tx, c)
 	}),
 	command(func(*engine.BroadcastSignal) Traits {
 		return Traits{Operation: "broadcastSignal", Route: Route{To: FirstPartition}, StartsWork: true}

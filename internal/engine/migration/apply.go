@@ -59,9 +59,10 @@ func (m *plan) moveProcess() {
 		engine.ReleaseStartLock(tx, p, m.from)
 		tx.State.Messages.LockStart(p.Tenant, m.to.Definition.ID, p.CorrelationKey, p.Key)
 	}
-	if p.BusinessID != "" && p.Parent == 0 {
-		tx.State.RemoveBusinessID(p.Tenant, p.ProcessID, p.BusinessID, p.Key)
-		tx.State.AddBusinessID(p.Tenant, m.to.Definition.ID, p.BusinessID, p.Key)
+	if id := p.ScopedBusinessID(); id.ID != "" && p.Parent == 0 && id.ProcessID != m.to.Definition.ID {
+		engine.ReleaseBusinessID(tx, p)
+		id.ProcessID = m.to.Definition.ID
+		tx.State.BusinessIDs.Add(id, p.Key)
 	}
 	p.ProcessID = m.to.Definition.ID
 	var after []int32

@@ -129,8 +129,14 @@ func (m *plan) checkUniqueness() {
 		m.addProblem("Process '%s' already has an active instance that a message with the correlation key '%s' started.",
 			target, p.CorrelationKey)
 	}
-	if p.BusinessID != "" && p.Parent == 0 && m.tx.Options().UniqueBusinessIDs &&
-		m.tx.State.InstanceByBusinessID(p.Tenant, target, p.BusinessID) != 0 {
+	id := p.ScopedBusinessID()
+	id.ProcessID = target
+	switch {
+	case id.ID == "" || p.Parent != 0 || !m.tx.Options().UniqueBusinessIDs:
+	case p.BusinessIDPartition != 0:
+		m.addProblem("The instance was started by a message, and its unique business id '%s' is reserved on another "+
+			"partition. It can only be migrated to another version of process '%s'.", id.ID, p.ProcessID)
+	case m.tx.State.BusinessIDs.Holder(id) != 0:
 		m.addProblem("Process '%s' already has an active instance with the business id '%s'.", target, p.BusinessID)
 	}
 }

@@ -18,6 +18,7 @@ const (
 	BatchSuspend         = "SUSPEND_PROCESS_INSTANCE"
 	BatchResume          = "RESUME_PROCESS_INSTANCE"
 	BatchResolve         = "RESOLVE_INCIDENT"
+	BatchUpdateJobs      = "UPDATE_JOB"
 	BatchMigrate         = "MIGRATE_PROCESS_INSTANCE"
 	BatchModify          = "MODIFY_PROCESS_INSTANCE"
 	BatchDelete          = "DELETE_PROCESS_INSTANCE"

@@ -78,6 +78,8 @@ var tableNames = map[table]string{
 	tableBatchItem:            "batch-item",
 	tableBatchSearch:          "batch-search",
 	tableBusinessID:           "business-id",
+	tableBusinessIDWaiter:     "business-id-waiter",
+	tableSubByBusinessID:      "message-subscription-by-business-id",
 	tableInstanceByDefinition: "instance-by-definition",
 	tableDecision:             "decision",
 	tableDecisionByVersion:    "decision-by-version",

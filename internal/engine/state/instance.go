@@ -199,6 +199,8 @@ type Process struct {
 	Conditions     int32   // number of open conditional subscriptions
 	Starts         []Start // elements to activate after the start listeners
 	Modifications  int32   // number of modifications applied so far
+
+	BusinessIDPartition int32 // partition that reserved the business id under StartedBy; 0 if it is indexed here
 }
 
 // Start is an element at which a process instance begins, with the variables of its event.
@@ -226,6 +228,7 @@ func (p *Process) Fields(c *codec.Codec) {
 	codec.Slice(c, &p.Starts, func(c *codec.Codec, s *Start) { c.Int32(&s.Element); c.Bytes(&s.Variables) })
 	c.Int32(&p.Conditions)
 	c.Int32(&p.Modifications)
+	c.Int32(&p.BusinessIDPartition)
 }
 
 // Process returns the data of a process instance, or nil.
@@ -242,29 +245,6 @@ func (tx *Tx) PutProcess(p *Process) { tx.put(appendKey(tx.prefix(tableProcess),
 
 // DeleteProcess removes the data of a process instance.
 func (tx *Tx) DeleteProcess(key int64) { tx.delete(appendKey(tx.prefix(tableProcess), key)) }
-
-func (tx *Tx) businessIDKey(tenant, processID, businessID string) []byte {
-	return tx.correlationPrefix(tableBusinessID, tenant, processID, businessID)
-}
-
-// AddBusinessID indexes a root process instance by its business id.
-func (tx *Tx) AddBusinessID(tenant, processID, businessID string, instance int64) {
-	tx.putIndex(appendKey(tx.businessIDKey(tenant, processID, businessID), instance))
-}
-
-// RemoveBusinessID reverses AddBusinessID.
-func (tx *Tx) RemoveBusinessID(tenant, processID, businessID string, instance int64) {
-	tx.delete(appendKey(tx.businessIDKey(tenant, processID, businessID), instance))
-}
-
-// InstanceByBusinessID returns the key of an active instance with a business id, or 0.
-func (tx *Tx) InstanceByBusinessID(tenant, processID, businessID string) (instance int64) {
-	tx.scan(tx.businessIDKey(tenant, processID, businessID), func(k, _ []byte) bool {
-		instance = lastKey(k)
-		return false
-	})
-	return instance
-}
 
 // AddToDefinition indexes a process instance by its definition.
 func (tx *Tx) AddToDefinition(definition, instance int64) {

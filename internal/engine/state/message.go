@@ -15,6 +15,9 @@ type Message struct {
 	Variables      []byte
 	ExpiresAt      int64
 	PendingStarts  []string // ids of the processes that had a matching start event at publication but did not start
+	BusinessID     string
+	Reservations   []string // ids of the processes for which a reservation of BusinessID was requested
+	RequestedAt    int64    // time of the first such request
 }
 
 // Fields implements codec.Fields.
@@ -27,6 +30,9 @@ func (m *Message) Fields(c *codec.Codec) {
 	c.Bytes(&m.Variables)
 	c.Int64(&m.ExpiresAt)
 	codec.Slice(c, &m.PendingStarts, (*codec.Codec).String)
+	c.String(&m.BusinessID)
+	c.Strings(&m.Reservations)
+	c.Int64(&m.RequestedAt)
 }
 
 // Get returns a buffered message, or nil.

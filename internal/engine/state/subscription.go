@@ -28,6 +28,8 @@ type MessageSub struct {
 	Closed         bool   // closed during a delivery; deleted when the response arrives
 	After          int64  // buffered messages up to this key have been correlated to the process
 	Moved          bool   // migrated from another process id, to which After refers
+	BusinessID     string // of the process instance when the subscription was created
+	ByBusinessID   bool   // the message being delivered has a business id, which equals BusinessID
 }
 
 // Fields implements codec.Fields.
@@ -48,12 +50,26 @@ func (s *MessageSub) Fields(c *codec.Codec) {
 	c.Bool(&s.Closed)
 	c.Int64(&s.After)
 	c.Bool(&s.Moved)
+	c.String(&s.BusinessID)
+	c.Bool(&s.ByBusinessID)
 }
 
-// messageNameKey returns the index key by name, correlation key and process id.
-func (ss *Subscriptions) messageNameKey(s *MessageSub) []byte {
-	return appendKey(appendString(ss.tx.correlationPrefix(tableMessageSubByName, s.Tenant, s.Name, s.CorrelationKey),
-		s.ProcessID), s.Key)
+// Accepts reports whether the business id of m, if it has one, is that of s.
+func (s *MessageSub) Accepts(m *Message) bool {
+	return m.BusinessID == "" || m.BusinessID == s.BusinessID
+}
+
+// messagePrefix returns the index prefix of the subscriptions that match a message. businessID may be empty.
+func (ss *Subscriptions) messagePrefix(tenant, name, correlationKey, businessID string) []byte {
+	if businessID == "" {
+		return ss.tx.correlationPrefix(tableMessageSubByName, tenant, name, correlationKey)
+	}
+	return appendString(ss.tx.correlationPrefix(tableSubByBusinessID, tenant, name, correlationKey), businessID)
+}
+
+// messageIndexKey returns the index key under which messages with the given business id, or without one, find s.
+func (ss *Subscriptions) messageIndexKey(s *MessageSub, businessID string) []byte {
+	return appendKey(appendString(ss.messagePrefix(s.Tenant, s.Name, s.CorrelationKey, businessID), s.ProcessID), s.Key)
 }
 
 // Message returns a message subscription, or nil.
@@ -68,19 +84,25 @@ func (ss *Subscriptions) Message(key int64) *MessageSub {
 // PutMessage writes a message subscription.
 func (ss *Subscriptions) PutMessage(s *MessageSub) {
 	ss.tx.put(appendKey(ss.tx.prefix(tableMessageSub), s.Key), s)
-	ss.tx.putIndex(ss.messageNameKey(s))
+	ss.tx.putIndex(ss.messageIndexKey(s, ""))
+	if s.BusinessID != "" {
+		ss.tx.putIndex(ss.messageIndexKey(s, s.BusinessID))
+	}
 }
 
 // DeleteMessage removes a message subscription.
 func (ss *Subscriptions) DeleteMessage(s *MessageSub) {
 	ss.tx.delete(appendKey(ss.tx.prefix(tableMessageSub), s.Key))
-	ss.tx.delete(ss.messageNameKey(s))
+	ss.tx.delete(ss.messageIndexKey(s, ""))
+	if s.BusinessID != "" {
+		ss.tx.delete(ss.messageIndexKey(s, s.BusinessID))
+	}
 }
 
 // IdlePerProcess returns each process's oldest idle subscription to a message, oldest first. It does not read the newer
 // subscriptions.
-func (ss *Subscriptions) IdlePerProcess(tenant, name, correlationKey string) []*MessageSub {
-	prefix := append([]byte(nil), ss.tx.correlationPrefix(tableMessageSubByName, tenant, name, correlationKey)...)
+func (ss *Subscriptions) IdlePerProcess(m *Message) []*MessageSub {
+	prefix := slices.Clone(ss.messagePrefix(m.Tenant, m.Name, m.CorrelationKey, m.BusinessID))
 	upper := successor(prefix)
 	var out []*MessageSub
 	for lower := prefix; lower != nil; {
@@ -96,9 +118,8 @@ func (ss *Subscriptions) IdlePerProcess(tenant, name, correlationKey string) []*
 }
 
 // OldestIdle returns one process's oldest idle subscription to a message, or nil.
-func (ss *Subscriptions) OldestIdle(tenant, name, correlationKey, processID string) *MessageSub {
-	prefix := append([]byte(nil),
-		appendString(ss.tx.correlationPrefix(tableMessageSubByName, tenant, name, correlationKey), processID)...)
+func (ss *Subscriptions) OldestIdle(m *Message, processID string) *MessageSub {
+	prefix := slices.Clone(appendString(ss.messagePrefix(m.Tenant, m.Name, m.CorrelationKey, m.BusinessID), processID))
 	return ss.firstIdle(prefix, successor(prefix))
 }
 
@@ -123,12 +144,12 @@ func (ss *Subscriptions) EachMessage(tenant, name, correlationKey, processID str
 		})
 }
 
-// CorrelationTarget identifies the subscriptions of one process to one message name and correlation key.
-type CorrelationTarget struct{ Tenant, Name, CorrelationKey, ProcessID string }
+// CorrelationTarget identifies the subscriptions of one process that match the same messages.
+type CorrelationTarget struct{ Tenant, Name, CorrelationKey, ProcessID, BusinessID string }
 
 // Target returns the CorrelationTarget of s.
 func (s *MessageSub) Target() CorrelationTarget {
-	return CorrelationTarget{s.Tenant, s.Name, s.CorrelationKey, s.ProcessID}
+	return CorrelationTarget{s.Tenant, s.Name, s.CorrelationKey, s.ProcessID, s.BusinessID}
 }
 
 // ProcessSub is a message subscription as stored on the partition of the waiting element instance.
@@ -142,6 +163,7 @@ type ProcessSub struct {
 	Interrupting   bool
 	State          string // CREATED or CORRELATED; DELETED while a suspension has closed it
 	UpdatedAt      int64
+	BusinessID     string // see MessageSub
 }
 
 // Fields implements codec.Fields.
@@ -155,6 +177,7 @@ func (s *ProcessSub) Fields(c *codec.Codec) {
 	c.Bool(&s.Interrupting)
 	c.String(&s.State)
 	c.Int64(&s.UpdatedAt)
+	c.String(&s.BusinessID)
 }
 
 func (ss *Subscriptions) processSubKey(instance int64, element int32) []byte {

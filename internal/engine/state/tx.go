@@ -91,12 +91,15 @@ const (
 	tableBatchSearch          table = 60
 	tableBusinessID           table = 61
 	tableActivatableLeased    table = 70
+	tableBusinessIDWaiter     table = 71
+	tableSubByBusinessID      table = 72
 )
 
 // Tx is a transaction on one partition's state. It must not be copied or used concurrently.
 type Tx struct {
 	// Groups of related tables. The remaining tables are methods of Tx.
 	BatchOperations BatchOperations
+	BusinessIDs     BusinessIDs
 	Deployments     Deployments
 	Joins           Joins
 	Loops           Loops
@@ -117,6 +120,7 @@ type Tx struct {
 func NewTx(kv KV, partition int32) *Tx {
 	tx := &Tx{kv: kv, partition: uint16(partition), key: make([]byte, 0, 128), value: make([]byte, 0, 1024)}
 	tx.BatchOperations.tx = tx
+	tx.BusinessIDs.tx = tx
 	tx.Deployments.tx = tx
 	tx.Joins.tx = tx
 	tx.Loops.tx = tx

@@ -117,7 +117,7 @@ func (a *API) evaluateExpression(
 	}
 	vars := feel.TrustedJSON([]byte(orEmptyObject(in.Body.Variables)))
 	env := &feel.Environment{NowMillis: a.cluster.Now(), Limits: feel.Limits{Time: a.options.Expression}}
-	if slices.Contains(parsed.Variables(), engine.ClusterVariableRoot) {
+	if slices.Contains(parsed.Variables(), engine.ContextRoot) {
 		tenant, err := a.expressionTenant(ctx, in.Body.TenantID.Value())
 		if err != nil {
 			return nil, err
@@ -148,5 +148,5 @@ func (a *API) clusterVariableScope(ctx context.Context, tenant string) (feel.Var
 	if err != nil {
 		return nil, searchProblem(err)
 	}
-	return feel.VariablesMap{engine.ClusterVariableRoot: engine.ClusterVariableContext(all, own)}, nil
+	return feel.VariablesMap{engine.ContextRoot: engine.ExpressionOrigin{}.Context(engine.ClusterVariableContext(all, own))}, nil
 }

@@ -26,10 +26,12 @@ var DecisionInstances = defineTable(record.KindDecisionInstance, "decision_insta
 		c.Key("process_instance", "processInstanceKey", &r.ProcessInstanceKey)
 		c.KeyWithFallback("root", "", &r.RootProcessInstance, &r.ProcessInstanceKey)
 		c.ElementInstance(&r.ElementInstanceKey)
+		c.String("business_id", "businessId", &r.BusinessID)
 		c.String("result", "", &r.Result)
 		c.Extra((*decisionExtra)(r))
 	},
 	partialIndex("process_instance IS NOT NULL", "instance", "process_instance", 100_000, 2),
+	partialIndex("business_id IS NOT NULL", "business", "business_id", 100_000, 2),
 	fullIndex("definition", "definition", 100_000, 5_000),
 	fullIndex("evaluation", "evaluation", 100_000, 2),
 	fullIndex("name", "evaluation_instance", 100_000, 1),

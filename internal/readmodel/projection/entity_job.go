@@ -21,6 +21,7 @@ var Jobs = defineTable(record.KindJob, "job", func(r *record.Job, c *columns) {
 	c.Interned("state", "state", &r.State)
 	c.String("worker", "worker", &r.Worker)
 	c.Number("retries", "retries", &r.Retries)
+	c.Number("priority", "priority", &r.Priority)
 	c.OptionalTime("deadline", "deadline", &r.Deadline)
 	c.String("error_message", "errorMessage", &r.ErrorMessage)
 	c.String("error_code", "errorCode", &r.ErrorCode)
@@ -51,6 +52,7 @@ func (r *jobExtra) Fields(c *codec.Codec) {
 	c.Int32(&r.ListenerIndex)
 	c.Bool(&r.Activated)
 	c.Int64(&r.UserTaskKey)
+	c.String(&r.BusinessID)
 }
 
 func visitHeaders(c *codec.Codec, h *[]record.Header) {

@@ -13,11 +13,13 @@ var MessageSubscriptions = defineTable(record.KindMessageSubscription, "message_
 		c.ElementInstance(&r.ElementInstance)
 		c.String("message_name", "messageName", &r.MessageName)
 		c.String("correlation_key", "correlationKey", &r.CorrelationKey)
+		c.String("business_id", "businessId", &r.BusinessID)
 		c.BeginMutable()
 		c.Interned("state", "messageSubscriptionState", &r.State)
 		c.Time("updated_at", "lastUpdatedDate", &r.UpdatedAt)
 	},
 	fullIndex("instance", "process_instance", 100_000, 2),
+	partialIndex("business_id IS NOT NULL", "business", "business_id", 100_000, 2),
 	partialIndex("state = CREATED", "open", "message_name", 10_000, 200),
 )
 
@@ -29,6 +31,7 @@ var Correlations = defineTable(record.KindCorrelation, "correlation", func(r *re
 	c.Key("message", "messageKey", &r.MessageKey)
 	c.String("message_name", "messageName", &r.MessageName)
 	c.String("correlation_key", "correlationKey", &r.CorrelationKey)
+	c.String("business_id", "businessId", &r.BusinessID)
 	c.Time("correlated_at", "correlationTime", &r.CorrelatedAt)
 	c.Number("partition", "partitionId", &r.Partition)
 	c.Element(&r.DefinitionKey, &r.DefinitionID, nil, &r.ElementID, nil)
@@ -37,5 +40,6 @@ var Correlations = defineTable(record.KindCorrelation, "correlation", func(r *re
 	c.ElementInstance(&r.ElementInstance)
 },
 	fullIndex("instance", "process_instance", 100_000, 2),
+	partialIndex("business_id IS NOT NULL", "business", "business_id", 100_000, 2),
 	fullIndex("message", "message", 100_000, 2),
 )

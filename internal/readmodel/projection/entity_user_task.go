@@ -18,6 +18,7 @@ var UserTasks = defineTable(record.KindUserTask, "user_task", func(r *record.Use
 	c.ElementInstance(&r.ElementInstance)
 	c.Time("created_at", "creationDate", &r.CreatedAt)
 	c.String("name", "name", &r.Name)
+	c.String("business_id", "businessId", &r.BusinessID)
 	c.BeginMutable()
 	c.Interned("state", "state", &r.State)
 	c.String("assignee", "assignee", &r.Assignee)
@@ -35,6 +36,7 @@ var UserTasks = defineTable(record.KindUserTask, "user_task", func(r *record.Use
 	c.Labels("candidateUser", LabelCandidateUser, r.CandidateUsers)
 },
 	fullIndex("instance", "process_instance", 500_000, 2),
+	partialIndex("business_id IS NOT NULL", "business", "business_id", 100_000, 2),
 	fullIndex("created", "created_at", 500_000, 2),
 	partialIndex("state = CREATED", "open", "created_at", 20_000, 2),
 	partialIndex("state = CREATED", "process", "process", 20_000, 20),
