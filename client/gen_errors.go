@@ -1342,6 +1342,9 @@ func (e *EvaluateExpressionError) IsUnauthorized() bool { return e.Status == 401
 // IsForbidden reports whether the status is 403: the caller lacks permission.
 func (e *EvaluateExpressionError) IsForbidden() bool { return e.Status == 403 }
 
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *EvaluateExpressionError) IsNotFound() bool { return e.Status == 404 }
+
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *EvaluateExpressionError) IsInternal() bool { return e.Status == 500 }
 

@@ -1494,7 +1494,7 @@ func (c *Client) ResumeExporting(ctx context.Context, opts ...CallOption) error 
 var opEvaluateExpression = operation{
 	id: "evaluateExpression", phrase: "evaluate expression", method: http.MethodPost, path: "/expression/evaluation",
 	safe: true, free: false, eventual: false,
-	failures: []int{400, 401, 403, 500},
+	failures: []int{400, 401, 403, 404, 500},
 	failure:  func(f APIError) error { return &EvaluateExpressionError{f} },
 }
 
@@ -1503,8 +1503,8 @@ var opEvaluateExpression = operation{
 //
 //	POST /v2/expression/evaluation
 //
-// Documented errors have the type [*EvaluateExpressionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*EvaluateExpressionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) EvaluateExpression(ctx context.Context, body ExpressionEvaluationRequest, opts ...CallOption) (*ExpressionEvaluationResult, error) {
 	r := c.request(&opEvaluateExpression, opts)
 	body.TenantID = c.tenant(body.TenantID)

@@ -114,6 +114,7 @@ func (j *Job) Complete(ctx context.Context, variables Object) error {
 
 // CompleteWith completes the job with a full request, which may include a listener result.
 func (j *Job) CompleteWith(ctx context.Context, body JobCompletionRequest) error {
+	body.JobLeaseToken = j.JobLeaseToken.Or("")
 	return j.report(ctx, &j.worker.completed, func(ctx context.Context) error {
 		return j.worker.client.CompleteJob(ctx, j.JobKey, body)
 	})
@@ -121,6 +122,7 @@ func (j *Job) CompleteWith(ctx context.Context, body JobCompletionRequest) error
 
 // Fail fails the job.
 func (j *Job) Fail(ctx context.Context, body JobFailRequest) error {
+	body.JobLeaseToken = j.JobLeaseToken.Or("")
 	return j.report(ctx, &j.worker.failed, func(ctx context.Context) error {
 		return j.worker.client.FailJob(ctx, j.JobKey, body)
 	})
@@ -129,6 +131,7 @@ func (j *Job) Fail(ctx context.Context, body JobFailRequest) error {
 // ThrowError throws a BPMN error.
 func (j *Job) ThrowError(ctx context.Context, e *BPMNError) error {
 	body := JobErrorRequest{ErrorCode: e.Code, ErrorMessage: e.Message, Variables: e.Variables}
+	body.JobLeaseToken = j.JobLeaseToken.Or("")
 	return j.report(ctx, &j.worker.thrown, func(ctx context.Context) error {
 		return j.worker.client.ThrowJobError(ctx, j.JobKey, body)
 	})
@@ -137,7 +140,7 @@ func (j *Job) ThrowError(ctx context.Context, e *BPMNError) error {
 // Extend sets the job lock to expire d from now.
 func (j *Job) Extend(ctx context.Context, d time.Duration) error {
 	err := j.worker.client.UpdateJob(ctx, j.JobKey,
-		JobUpdateRequest{Changeset: JobChangeset{Timeout: NotNull(Duration(d))}})
+		JobUpdateRequest{Changeset: JobChangeset{Timeout: NotNull(Duration(d))}, JobLeaseToken: j.JobLeaseToken.Or("")})
 	if err == nil {
 		j.lockedUntil.Store(j.worker.client.now().Add(d).UnixNano())
 	}

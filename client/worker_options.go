@@ -24,6 +24,7 @@ type workerOptions struct {
 	onError     func(*Job, error)
 	onStart     []func(*Worker)
 	onEnd       []func(*Job)
+	lease       bool
 }
 
 func defaultWorkerOptions() workerOptions {
@@ -60,6 +61,13 @@ func JobTimeout(d time.Duration) WorkerOption {
 // WithoutLockExtension lets job locks expire, which cancels the handler's context.
 func WithoutLockExtension() WorkerOption {
 	return func(o *workerOptions) { o.extend = false }
+}
+
+// WithLease activates jobs with a lease, so that the cluster rejects the outcome of a handler whose job was activated
+// again in the meantime. The worker sends the lease token itself. A job that was leased once is never given to a worker
+// without this option. It needs a cluster with API 8.10.
+func WithLease() WorkerOption {
+	return func(o *workerOptions) { o.lease = true }
 }
 
 // PollTimeout sets the long-polling timeout. The default is 30 s.

@@ -90,6 +90,9 @@ func (w *Worker) activate(ctx context.Context, n int, timeout time.Duration) ([]
 		Type: w.jobType, Worker: w.options.name, Timeout: Duration(w.options.timeout), MaxJobsToActivate: n,
 		FetchVariable: w.options.fetch, TenantIDs: w.options.tenants, RequestTimeout: Duration(timeout),
 	}
+	if w.options.lease {
+		body.WithLease = NotNull(true)
+	}
 	if w.options.assigned {
 		body.TenantIDs, body.TenantFilter = nil, TenantFilterAssigned
 	}

@@ -13,7 +13,8 @@ type Job struct {
 }
 
 // openJob matches the states of unfinished jobs.
-var openJob = client.In(client.JobCreated, client.JobRetriesUpdated, client.JobTimedOut, client.JobFailed)
+var openJob = client.In(client.JobCreated, client.JobRetriesUpdated, client.JobTimedOut, client.JobFailed,
+	client.JobPriorityUpdated, client.JobTimeoutUpdated)
 
 // Job returns the oldest open job at an element. It stops the test if there is none.
 func (i *Instance) Job(elementID string) *Job {
@@ -57,6 +58,15 @@ func (j *Job) HasRetries(n int) *Job {
 	if j.result.Retries != n {
 		j.i.fail("job at %s: expected %s, but there are %d", j.result.ElementID.Or(""), plural(n, "retry", "retries"),
 			j.result.Retries)
+	}
+	return j
+}
+
+// HasPriority asserts the job's priority.
+func (j *Job) HasPriority(priority int) *Job {
+	j.i.c.t.Helper()
+	if j.result.Priority != priority {
+		j.i.fail("job at %s: expected the priority %d, but it is %d", j.result.ElementID.Or(""), priority, j.result.Priority)
 	}
 	return j
 }

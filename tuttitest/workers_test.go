@@ -2,6 +2,7 @@ package tuttitest_test
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -75,4 +76,35 @@ func TestWaitIdleIgnoresClosedWorker(t *testing.T) {
 		t.Errorf("%d jobs were done, %v", n, err)
 	}
 	first.IsCompleted()
+}
+
+func TestWorkerSendsLeaseToken(t *testing.T) {
+	c := tuttitest.New(t)
+	c.DeployText("dinner.bpmn", dishes)
+	dinner := c.Start("dinner", tuttitest.Vars{"dishes": []int{1}}).HasBusinessID("").AssignBusinessID("table-4")
+	update := client.JobUpdateRequest{Changeset: client.JobChangeset{Priority: client.NotNull(5)}}
+	if err := c.Client().UpdateJob(t.Context(), dinner.Job("cook").Result().JobKey, update); err != nil {
+		t.Fatal(err)
+	}
+	dinner.HasBusinessID("table-4").Job("cook").HasPriority(5)
+	var first *client.Job
+	handle := func(ctx context.Context, job *client.Job) (client.Object, error) {
+		if job.Type == "serve" {
+			return client.Object{}, &client.BPMNError{Code: "cold"}
+		}
+		if first == nil {
+			first = job
+			return client.Object{}, errors.New("burnt")
+		}
+		if err := first.Extend(ctx, time.Minute); !errors.Is(err, client.ErrConflict) {
+			t.Errorf("extending the first activation: got %v, want a conflict", err)
+		}
+		return client.Object{}, job.Extend(ctx, time.Minute)
+	}
+	for _, jobType := range []string{"cook", "cook", "serve"} {
+		if n, err := c.Client().NewWorker(jobType, handle, client.WithLease()).RunOnce(t.Context()); n != 1 || err != nil {
+			t.Fatalf("%s: handled %d jobs, error %v", jobType, n, err)
+		}
+	}
+	dinner.HasIncidentAt("serve").MessageContains("cold")
 }

@@ -220,3 +220,44 @@ func TestEmptyQueueIsCachedUntilAnnouncement(t *testing.T) {
 		t.Errorf("after unregistering, %d queues and %d polls are left", len(p.waiting), p.count)
 	}
 }
+
+// An older poll without leases must neither get a leased job nor absorb its announcement.
+func TestLeasedJobReachesLeasingPoll(t *testing.T) {
+	c := openIn(t, "", 1)
+	defer c.Close()
+	deploy(t, c, "testdata/one-task.bpmn")
+	create(t, c, "one-task")
+	poll := func(withLease bool) <-chan []engine.ActivatedJob {
+		jobs := make(chan []engine.ActivatedJob, 1)
+		go func() {
+			defer close(jobs)
+			v, err := c.Execute(t.Context(), identity.Principal{}, &engine.ActivateJobs{Type: "work", Timeout: 600_000, Max: 1,
+				Tenants: []string{engine.DefaultTenant}, Wait: 20_000, WithLease: withLease})
+			if err == nil {
+				jobs <- v.(*engine.Activated).Jobs
+			}
+		}()
+		return jobs
+	}
+	awaitParked := func(n int) {
+		for parked := false; !parked; runtime.Gosched() {
+			c.jobs.polls.mu.Lock()
+			q := c.jobs.polls.waiting[engine.JobQueue{Tenant: engine.DefaultTenant, Type: "work"}]
+			parked = q != nil && len(q.polls) == n && q.polls[n-1].cmd != nil
+			c.jobs.polls.mu.Unlock()
+		}
+	}
+	first := (<-poll(true))[0]
+	plain := poll(false)
+	awaitParked(1)
+	leasing := poll(true)
+	awaitParked(2)
+	mustExecute(t, c, &engine.FailJob{Key: first.Key, Retries: 1, LeaseToken: first.LeaseToken})
+	if got := <-leasing; len(got) != 1 || got[0].Key != first.Key || got[0].LeaseToken == first.LeaseToken {
+		t.Errorf("the poll with leases got %v", got)
+	}
+	create(t, c, "one-task")
+	if got := <-plain; len(got) != 1 || got[0].LeaseToken != "" {
+		t.Errorf("the poll without leases got %v", got)
+	}
+}

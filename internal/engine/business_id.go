@@ -30,7 +30,7 @@ func checkBusinessIDAssignment(tx *Tx, key int64, id string) *Rejection {
 			bpmn.MaxBusinessIDLength, length)
 	}
 	if i := tx.Instances.Get(key); i == nil || i.Scope != 0 || i.Stage == state.Terminate {
-		return Reject(NotFound, "No process instance with key %d is active, so no business id can be assigned to it.", key)
+		return rejectNoInstance(key)
 	}
 	n, r := tx.Instances.ForCommand(key)
 	if r != nil {

@@ -35,10 +35,10 @@ func CorrelationPartition(correlationKey string, partitions int32) int32 {
 }
 
 // openMessage subscribes n to a message.
-func (ss *Subscriptions) openMessage(n *Node, c *EventSpec) {
+func (ss *Subscriptions) openMessage(n *Node, c *EventSpec, businessID string) {
 	s := &state.ProcessSub{Key: ss.tx.NewKey(), Instance: n.Instance.Key, Element: int32(c.el.Index), Name: c.name,
 		CorrelationKey: c.key, Partition: ss.partitionOf(c.key), Interrupting: TriggersOnce(n.Element, c.el),
-		State: "CREATED", UpdatedAt: ss.tx.now, BusinessID: ss.tx.Instances.Process(n.Instance.Process).BusinessID}
+		State: "CREATED", UpdatedAt: ss.tx.now, BusinessID: businessID}
 	ss.tx.State.Subscriptions.PutProcessSub(s)
 	ss.Emit(n, s, "CREATED")
 	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &openSubscription{

@@ -330,7 +330,8 @@ func (n *modelNode) extensions() string {
 	}
 	if n.kind == "call" {
 		fmt.Fprintf(&b, `<zeebe:calledElement%s propagateAllParentVariables="%t" propagateAllChildVariables="%t"/>`,
-			n.attributes("processId", "process", "bindingType", "binding", "versionTag", "tag"), !n.flags["no-parent"],
+			n.attributes("processId", "process", "bindingType", "binding", "versionTag", "tag", "businessId", "businessid"),
+			!n.flags["no-parent"],
 			!n.flags["no-child"])
 	}
 	if n.kind == "user" && !n.flags["job"] {

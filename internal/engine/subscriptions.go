@@ -86,7 +86,7 @@ func (ss *Subscriptions) Open(n *Node, catches []EventSpec) {
 		n.Instance.HasSubscriptions = true
 		switch c.el.Event {
 		case bpmn.MessageEvent:
-			ss.openMessage(n, c)
+			ss.openMessage(n, c, ss.tx.Instances.Process(n.Instance.Process).BusinessID)
 		case bpmn.ConditionalEvent:
 			ss.tx.conditions.subscribe(n, c.el)
 		case bpmn.SignalEvent:

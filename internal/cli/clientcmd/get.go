@@ -36,6 +36,7 @@ func getTask(ctx context.Context, s *session, key string) error {
 		{"due", s.optionalRelativeTime(t.DueDate)},
 		{"process", t.ProcessDefinitionID},
 		{"instance", t.ProcessInstanceKey},
+		{"business ID", t.BusinessID},
 	})
 }
 
@@ -74,10 +75,12 @@ func getJob(ctx context.Context, s *session, key string) error {
 		{"job", j.Type},
 		{"state", formatEnum(j.State)},
 		{"retries", j.Retries},
+		{"priority", j.Priority},
 		{"error", j.ErrorMessage},
 		{"element", j.ElementID},
 		{"process", j.ProcessDefinitionID},
 		{"instance", j.ProcessInstanceKey},
+		{"business ID", j.BusinessID},
 	})
 }
 
@@ -122,6 +125,7 @@ func getInstance(ctx context.Context, s *session, key string) error {
 func (i instanceDetails) rows(s *session) [][2]any {
 	rows := [][2]any{
 		{"instance", i.Instance.ProcessInstanceKey},
+		{"business ID", i.Instance.BusinessID},
 		{"process", fmt.Sprintf("%s, version %d", i.Instance.ProcessDefinitionID, i.Instance.ProcessDefinitionVersion)},
 		{"state", displayState(*i.Instance)},
 		{"started", s.relativeTime(i.Instance.StartDate)},

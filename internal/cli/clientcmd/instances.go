@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,6 +20,7 @@ func instanceCommands() []commandSpec {
 	var vars variablesFlag
 	var listFlags listing
 	var versionTag string
+	var businessID string
 	creation := client.ProcessInstanceCreationInstructionByID{}
 	return []commandSpec{{
 		use: "start PROCESS [NAME=VALUE…]", short: "Start a process instance", aliases: []string{"run"}, printsKeys: true,
@@ -32,6 +34,7 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 			f.IntVar(&creation.ProcessDefinitionVersion, "version", 0, "process version (default: latest)")
 			f.StringVar(&versionTag, "version-tag", "", "start the latest version with this version tag")
 			f.StringVar(&creation.TenantID, "tenant", "", "tenant ID")
+			f.StringVar(&creation.BusinessID, "business-id", "", "your own identifier for the instance")
 			f.StringSliceVar(&creation.Tags, "tag", nil, "tag to add to the instance (repeatable)")
 			f.BoolVarP(&creation.AwaitCompletion, "wait", "w", false,
 				"wait for the instance to complete and print its variables")
@@ -56,7 +59,10 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 		long:    `List active and suspended process instances, newest first, optionally filtered by process ID.`,
 		example: "  tutti ps\n  tutti ps expense --all\n  tutti ps --quiet expense | xargs tutti cancel",
 		args:    cobra.MaximumNArgs(1), suggest: suggestProcessIDs,
-		flags: func(f *pflag.FlagSet) { listFlags.flags(f, "include finished instances") },
+		flags: func(f *pflag.FlagSet) {
+			listFlags.flags(f, "include finished instances")
+			f.StringVar(&businessID, "business-id", "", "list only instances with this business ID")
+		},
 		run: func(ctx context.Context, s *session, args []string) error {
 			filter := client.ProcessInstanceFilter{}
 			if !listFlags.all {
@@ -65,19 +71,30 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 			if len(args) == 1 {
 				filter.ProcessDefinitionID = client.Eq(args[0])
 			}
+			if businessID != "" {
+				filter.BusinessID = client.Eq(businessID)
+			}
 			found := s.client.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{
 				Filter: filter,
 				Sort: []client.Sort[client.ProcessInstanceSortField]{
 					client.Desc(client.ProcessInstanceSortByStartDate)},
 			})
 			found = requireProcess(ctx, s, cmp.Or(args...), found)
-			return list(s, listFlags, "No process instances.", found, "KEY PROCESS VERSION STATE STARTED",
-				func(i client.ProcessInstanceResult) []any {
-					return []any{i.ProcessInstanceKey, i.ProcessDefinitionID, i.ProcessDefinitionVersion, displayState(i),
-						s.relativeTime(i.StartDate)}
-				})
+			return printResults(s, listFlags, "No process instances.", found, s.printInstances)
 		},
 	}}
+}
+
+// printInstances prints a table of instances. It has a column for business IDs only if an instance has one.
+func (s *session) printInstances(items []client.ProcessInstanceResult) error {
+	headings := "KEY PROCESS VERSION STATE STARTED"
+	if slices.ContainsFunc(items, func(i client.ProcessInstanceResult) bool { return i.BusinessID.Or("") != "" }) {
+		headings += " BUSINESS-ID"
+	}
+	return printTable(s, items, headings, func(i client.ProcessInstanceResult) []any {
+		return []any{i.ProcessInstanceKey, i.ProcessDefinitionID, i.ProcessDefinitionVersion, displayState(i),
+			s.relativeTime(i.StartDate), i.BusinessID.Or("")}
+	})
 }
 
 // instanceUpdateCommands returns the commands that modify active instances.

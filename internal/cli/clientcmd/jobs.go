@@ -10,7 +10,8 @@ import (
 )
 
 // openJobStates matches jobs that still need a worker.
-var openJobStates = client.In(client.JobCreated, client.JobFailed, client.JobTimedOut, client.JobRetriesUpdated)
+var openJobStates = client.In(client.JobCreated, client.JobFailed, client.JobTimedOut, client.JobRetriesUpdated,
+	client.JobPriorityUpdated, client.JobTimeoutUpdated)
 
 func jobCommands() []commandSpec {
 	var listFlags listing

@@ -27,6 +27,7 @@ to a message start event. Without a match it is discarded, unless --keep buffers
 			f.DurationVar(&timeToLive, "keep", 0, "time to live: how long to buffer the message")
 			f.BoolVar(&mustCorrelate, "must-correlate", false, "fail if no subscription matches")
 			f.StringVar(&message.MessageID, "id", "", "message ID, for deduplication")
+			f.StringVar(&message.BusinessID, "business-id", "", "business ID of the instance to start or to correlate to")
 		},
 		run: func(ctx context.Context, s *session, args []string) (err error) {
 			message.Name, args = args[0], args[1:]
@@ -80,8 +81,10 @@ func publish(ctx context.Context, s *session, m client.MessagePublicationRequest
 		}
 		return s.printOutcome(response, "Published.")
 	}
-	correlation, err := s.client.Correlate(ctx, m.Name, m.CorrelationKey, m.Variables)
-	if errors.Is(err, client.ErrNotFound) {
+	correlation, err := s.client.CorrelateMessage(ctx, client.MessageCorrelationRequest{
+		Name: m.Name, CorrelationKey: m.CorrelationKey, Variables: m.Variables, BusinessID: m.BusinessID,
+	})
+	if errors.Is(err, client.ErrNotFound) && m.BusinessID == "" { // otherwise the server knows the reason better
 		return &displayError{fmt.Sprintf("no subscription for message %q with correlation key %q", m.Name, m.CorrelationKey),
 			err}
 	}

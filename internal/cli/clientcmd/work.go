@@ -43,7 +43,7 @@ func workerCommand() commandSpec {
 
 func workCommand() commandSpec {
 	var concurrency int
-	var once bool
+	var once, lease bool
 	return commandSpec{
 		noDryRun: true,
 		use:      "work TYPE -- COMMAND [ARGUMENT…]",
@@ -60,12 +60,17 @@ TUTTI_PROCESS_INSTANCE_KEY and TUTTI_RETRIES.`,
 		flags: func(f *pflag.FlagSet) {
 			f.IntVar(&concurrency, "concurrency", 1, "maximum number of concurrent jobs")
 			f.BoolVar(&once, "once", false, "process the available jobs and exit")
+			f.BoolVar(&lease, "lease", false, "lease the jobs, so that only the latest activation can report a result")
 		},
 		run: func(ctx context.Context, s *session, args []string) error {
-			worker := s.client.NewWorker(args[0], s.commandHandler(args[1:]), client.Concurrency(concurrency),
+			options := []client.WorkerOption{client.Concurrency(concurrency),
 				client.OnJobError(func(job *client.Job, err error) {
 					s.logf("%s: %v", job.JobKey, err)
-				}))
+				})}
+			if lease {
+				options = append(options, client.WithLease())
+			}
+			worker := s.client.NewWorker(args[0], s.commandHandler(args[1:]), options...)
 			if !once {
 				s.logf("Waiting for jobs of type %q at %s. Press Ctrl-C to stop.", args[0], s.clusterAddress())
 				return worker.Run(ctx)

@@ -268,7 +268,8 @@ func readJobSelector(o *object) func(*execution) *tuttitest.Job {
 			filter := client.JobFilter{
 				ProcessInstanceKey: client.Eq(i.Key()),
 				Type:               client.Eq(jobType),
-				State:              client.In(client.JobCreated, client.JobFailed, client.JobRetriesUpdated),
+				State: client.In(client.JobCreated, client.JobFailed, client.JobRetriesUpdated, client.JobTimedOut,
+					client.JobPriorityUpdated, client.JobTimeoutUpdated),
 			}
 			found, err := p.Client().SearchJobs(p.t.ctx, client.JobSearchQuery{Filter: filter, Page: client.Limit(1)})
 			if err != nil || len(found.Items) == 0 {

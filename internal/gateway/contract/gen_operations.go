@@ -4117,7 +4117,7 @@ var Operations = [...]Operation{
 		ID: "evaluateExpression", Method: "POST", Path: "/expression/evaluation", FullPath: "/v2/expression/evaluation",
 		Tag: "Expression", Summary: "Evaluate an expression", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
-		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
+		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.EvaluateExpression != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveJSON(ctx, q, 200, false, h.EvaluateExpression)

@@ -226,7 +226,8 @@ func (g *Gateway) Topology(ctx context.Context, _ *protocol.TopologyRequest) (*p
 		ClusterId:         t.ClusterID.Or(""),
 	}
 	for _, b := range t.Brokers {
-		broker := &protocol.BrokerInfo{NodeId: int32(b.NodeID), Host: b.Host, Port: int32(b.Port), Version: b.Version}
+		broker := &protocol.BrokerInfo{NodeId: int32(b.NodeID), Host: b.Host, Port: int32(b.Port), Version: b.Version,
+			BrokerId: b.BrokerID}
 		for _, p := range b.Partitions {
 			broker.Partitions = append(broker.Partitions, &protocol.Partition{PartitionId: int32(p.PartitionID),
 				Role: protocol.Partition_PartitionBrokerRole(

@@ -97,6 +97,15 @@ func (g *Gateway) CancelProcessInstance(
 		fields{"operationReference": deref(r.OperationReference)}, nil)
 }
 
+// AssignProcessInstanceBusinessId sets the business id of a process instance that has none.
+func (g *Gateway) AssignProcessInstanceBusinessId( //nolint:staticcheck // the protocol defines the name
+	ctx context.Context, r *protocol.AssignProcessInstanceBusinessIdRequest,
+) (*protocol.AssignProcessInstanceBusinessIdResponse, error) {
+	return &protocol.AssignProcessInstanceBusinessIdResponse{}, g.call(ctx, http.MethodPost,
+		"/process-instances/"+formatKey(r.ProcessInstanceKey)+"/business-id-assignment",
+		fields{"businessId": r.BusinessId}, nil)
+}
+
 // SetVariables sets variables of an element instance. The response key is the element instance key.
 func (g *Gateway) SetVariables(
 	ctx context.Context, r *protocol.SetVariablesRequest,
@@ -202,6 +211,7 @@ func (g *Gateway) PublishMessage(
 		"correlationKey": r.CorrelationKey,
 		"timeToLive":     nonZero(r.TimeToLive),
 		"messageId":      nonZero(r.MessageId),
+		"businessId":     deref(r.BusinessId),
 		"variables":      rawJSON(r.Variables),
 		"tenantId":       nonZero(r.TenantId),
 	}, &sent)

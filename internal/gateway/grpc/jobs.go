@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
@@ -31,6 +32,7 @@ func (g *Gateway) ActivateJobs(r *protocol.ActivateJobsRequest, stream protocol.
 		"requestTimeout":    nonZero(r.RequestTimeout),
 		"tenantIds":         nonEmpty(r.TenantIds),
 		"tenantFilter":      r.TenantFilter.String(),
+		"withLease":         nonZero(r.WithLease),
 	}
 	return g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob) (delivered int, err error) {
 		for delivered < len(jobs) && err == nil {
@@ -62,6 +64,7 @@ func (g *Gateway) StreamActivatedJobs(
 		"requestTimeout":    streamPollMillis,
 		"tenantIds":         nonEmpty(r.TenantIds),
 		"tenantFilter":      r.TenantFilter.String(),
+		"withLease":         nonZero(r.WithLease),
 	}
 	for {
 		began, gotJobs := time.Now(), false
@@ -138,6 +141,10 @@ func toActivatedJob(j *contract.ActivatedJobResult) *protocol.ActivatedJob {
 		Variables:                string(j.Variables),
 		TenantId:                 j.TenantID,
 		Tags:                     j.Tags,
+		Priority:                 j.Priority,
+		BusinessId:               j.BusinessID.Value(),
+		JobLeaseToken:            optional(j.JobLeaseToken),
+		PhysicalTenantId:         j.PhysicalTenantID,
 		Kind:                     protocol.ActivatedJob_JobKind(protocol.ActivatedJob_JobKind_value[string(j.Kind)]),
 		ListenerEventType: protocol.ActivatedJob_ListenerEventType(
 			protocol.ActivatedJob_ListenerEventType_value[string(j.ListenerEventType)]),
@@ -184,7 +191,11 @@ func optionalKey[K ~int64](k contract.Opt[K]) *int64 {
 func (g *Gateway) CompleteJob(
 	ctx context.Context, r *protocol.CompleteJobRequest,
 ) (*protocol.CompleteJobResponse, error) {
-	body := fields{"variables": rawJSON(r.Variables)}
+	body := fields{
+		"variables":     rawJSON(r.Variables),
+		"jobLeaseToken": nonZero(r.GetJobLeaseToken()),
+		"businessId":    deref(r.BusinessId),
+	}
 	if r.Result != nil {
 		body["result"] = jobResult(r.Result)
 	}
@@ -228,19 +239,21 @@ func jobResult(r *protocol.JobResult) fields {
 // FailJob marks a job as failed and sets its remaining retries.
 func (g *Gateway) FailJob(ctx context.Context, r *protocol.FailJobRequest) (*protocol.FailJobResponse, error) {
 	return &protocol.FailJobResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/failure", fields{
-		"retries":      r.Retries,
-		"errorMessage": nonZero(r.ErrorMessage),
-		"retryBackOff": nonZero(r.RetryBackOff),
-		"variables":    rawJSON(r.Variables),
+		"retries":       r.Retries,
+		"errorMessage":  nonZero(r.ErrorMessage),
+		"retryBackOff":  nonZero(r.RetryBackOff),
+		"variables":     rawJSON(r.Variables),
+		"jobLeaseToken": nonZero(r.GetJobLeaseToken()),
 	}, nil)
 }
 
 // ThrowError throws a BPMN error from a job.
 func (g *Gateway) ThrowError(ctx context.Context, r *protocol.ThrowErrorRequest) (*protocol.ThrowErrorResponse, error) {
 	return &protocol.ThrowErrorResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/error", fields{
-		"errorCode":    r.ErrorCode,
-		"errorMessage": nonZero(r.ErrorMessage),
-		"variables":    rawJSON(r.Variables),
+		"errorCode":     r.ErrorCode,
+		"errorMessage":  nonZero(r.ErrorMessage),
+		"variables":     rawJSON(r.Variables),
+		"jobLeaseToken": nonZero(r.GetJobLeaseToken()),
 	}, nil)
 }
 
@@ -249,7 +262,7 @@ func (g *Gateway) UpdateJobRetries(
 	ctx context.Context, r *protocol.UpdateJobRetriesRequest,
 ) (*protocol.UpdateJobRetriesResponse, error) {
 	return &protocol.UpdateJobRetriesResponse{}, g.updateJob(ctx, r.JobKey, fields{"retries": r.Retries},
-		r.OperationReference)
+		r.OperationReference, r.GetJobLeaseToken())
 }
 
 // UpdateJobTimeout changes the deadline of an activated job.
@@ -257,13 +270,25 @@ func (g *Gateway) UpdateJobTimeout(
 	ctx context.Context, r *protocol.UpdateJobTimeoutRequest,
 ) (*protocol.UpdateJobTimeoutResponse, error) {
 	return &protocol.UpdateJobTimeoutResponse{}, g.updateJob(ctx, r.JobKey, fields{"timeout": r.Timeout},
-		r.OperationReference)
+		r.OperationReference, r.GetJobLeaseToken())
 }
 
-func (g *Gateway) updateJob(ctx context.Context, job int64, changeset fields, reference *uint64) error {
+// UpdateJobPriority changes the priority of a job.
+func (g *Gateway) UpdateJobPriority(
+	ctx context.Context, r *protocol.UpdateJobPriorityRequest,
+) (*protocol.UpdateJobPriorityResponse, error) {
+	if r.Priority == nil {
+		return nil, status.Error(codes.InvalidArgument, "the field priority is required")
+	}
+	return &protocol.UpdateJobPriorityResponse{}, g.updateJob(ctx, r.JobKey, fields{"priority": *r.Priority},
+		r.OperationReference, r.GetJobLeaseToken())
+}
+
+func (g *Gateway) updateJob(ctx context.Context, job int64, changeset fields, reference *uint64, lease string) error {
 	return g.call(ctx, http.MethodPatch, "/jobs/"+formatKey(job), fields{
 		"changeset":          changeset,
 		"operationReference": deref(reference),
+		"jobLeaseToken":      nonZero(lease),
 	}, nil)
 }
 

@@ -101,6 +101,8 @@ var sampleRequests = map[string]struct{ id, body string }{
 	"cancelProcessInstancesBatchOperation":  {"", `{"filter":{"processDefinitionId":"none"}}`},
 	"deleteProcessInstancesBatchOperation":  {"", `{"filter":{"processDefinitionId":"none"}}`},
 	"resolveIncidentsBatchOperation":        {"", `{"filter":{"processDefinitionId":"none"}}`},
+	"updateJobsBatchOperation":              {"", `{"filter":{"type":"none"},"changeset":{"priority":1}}`},
+	"assignProcessInstanceBusinessId":       {"", `{"businessId":"b"}`},
 	"migrateProcessInstancesBatchOperation": {"",
 		`{"filter":{"processDefinitionId":"none"},"migrationPlan":{"targetProcessDefinitionKey":"<plain>",
 		"mappingInstructions":[{"sourceElementId":"a","targetElementId":"b"}]}}`},

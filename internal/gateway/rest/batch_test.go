@@ -405,7 +405,7 @@ func TestItemSearchExcludesLaterDecisionInstances(t *testing.T) {
 	batches := NewAPI(s.cluster, APIOptions{}).batches()
 	evaluateAt("5000")
 	before, _, _ := batches.findDecisionInstances(t.Context(), search.Query{}, 0)
-	newest, err := batches.newestItemTime(t.Context())
+	newest, err := batches.newestItemTime(t.Context(), record.BatchDeleteDecisions)
 	if newest != 5000 || err != nil {
 		t.Fatalf("newestItemTime = %d, %v, want 5000", newest, err)
 	}

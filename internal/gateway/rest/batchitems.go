@@ -38,6 +38,7 @@ type itemSearch struct {
 	Page   int32  // number of pages added so far
 	batch  int64
 	find   itemFinder
+	kind   string // type of the batch operation
 }
 
 func (s *itemSearch) isFinished() bool { return s.Page > 0 && s.Query.Page.After == "" }
@@ -60,6 +61,8 @@ func (bh batchHandlers) finderFor(kind string) itemFinder {
 		return bh.incidentFinder(bh.instanceFinder(equals("state", "ACTIVE"), equals("hasIncident", true)))
 	case record.BatchDelete:
 		return bh.instanceFinder(search.Condition{Field: "state", Op: search.In, Values: []any{"COMPLETED", "TERMINATED"}})
+	case record.BatchUpdateJobs:
+		return bh.findOpenJobs
 	case record.BatchDeleteDecisions:
 		return bh.findDecisionInstances
 	}
@@ -118,7 +121,7 @@ func (bh batchHandlers) resumeSearches(open []batchop.PendingSearch) {
 			bh.api.cluster.RunInBackground(func(ctx context.Context) { bh.abandon(ctx, o.Batch) })
 			continue
 		}
-		s.batch, s.find = o.Batch, bh.finderFor(o.Type)
+		s.batch, s.kind, s.find = o.Batch, o.Type, bh.finderFor(o.Type)
 		bh.continueSearch(s)
 	}
 }
@@ -222,7 +225,7 @@ func (bh batchHandlers) addNextPage(ctx context.Context, s *itemSearch) error {
 	next.Page++
 	if next.Query.Page.After = end; end != "" {
 		if next.Newest == 0 {
-			next.Newest, err = bh.newestItemTime(ctx)
+			next.Newest, err = bh.newestItemTime(ctx, s.kind)
 		}
 		if err == nil {
 			cmd.Cursor, err = json.Marshal(&next)
@@ -238,7 +241,7 @@ func (bh batchHandlers) addNextPage(ctx context.Context, s *itemSearch) error {
 		var stored *itemSearch
 		if stored, err = decodeItemSearch(storedCursor); err == nil {
 			next = *stored
-			next.batch, next.find = s.batch, s.find
+			next.batch, next.kind, next.find = s.batch, s.kind, s.find
 		}
 	}
 	if err == nil {
@@ -281,9 +284,12 @@ func (bh batchHandlers) instanceFinder(required ...search.Condition) itemFinder 
 	}
 }
 
-// newestItemTime returns the latest start of a process instance or evaluation of a decision, in Unix milliseconds. With
-// a pinned clock it can be in the future.
-func (bh batchHandlers) newestItemTime(ctx context.Context) (newest int64, err error) {
+// newestItemTime returns the latest creation time of a possible item of a batch operation type, in Unix milliseconds.
+// With a pinned clock it can be in the future.
+func (bh batchHandlers) newestItemTime(ctx context.Context, kind string) (newest int64, err error) {
+	if kind == record.BatchUpdateJobs {
+		return bh.newestJobTime(ctx)
+	}
 	latest := func(field string) search.Query {
 		return search.Query{Sort: []search.SortField{{Field: field, Desc: true}}, Page: search.Page{Limit: 1}}
 	}

@@ -151,6 +151,7 @@ func (bh batchHandlers) createWithFinder(
 		Who:    requestInfoFrom(ctx).principal,
 		Tenant: requestInfoFrom(ctx).tenant,
 		batch:  key,
+		kind:   cmd.Type,
 		find:   find,
 	}
 	if err := bh.addNextPage(ctx, s); err != nil {

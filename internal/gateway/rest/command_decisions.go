@@ -104,6 +104,9 @@ func (a *API) evaluateExpression(
 		return nil, invalidField("expression", "must not be blank")
 	}
 	if !strings.HasPrefix(source, "=") {
+		if _, err := a.readScope(ctx, &in.Body, nil); err != nil {
+			return nil, err
+		}
 		if n, err := feel.ParseNumber(strings.TrimSpace(source)); err == nil {
 			out.Result = n.AppendJSON(nil)
 		} else {
@@ -115,14 +118,17 @@ func (a *API) evaluateExpression(
 	if err != nil {
 		return nil, invalidArgument("Failed to parse expression: " + err.Error())
 	}
-	vars := feel.TrustedJSON([]byte(orEmptyObject(in.Body.Variables)))
+	scope, err := a.readScope(ctx, &in.Body, parsed.Variables())
+	if err != nil {
+		return nil, err
+	}
+	vars := feel.TrustedJSON(orEmptyObject(engine.MergeObjects(scope.Variables, cloneVariables(in.Body.Variables))))
 	env := &feel.Environment{NowMillis: a.cluster.Now(), Limits: feel.Limits{Time: a.options.Expression}}
 	if slices.Contains(parsed.Variables(), engine.ContextRoot) {
-		tenant, err := a.expressionTenant(ctx, in.Body.TenantID.Value())
-		if err != nil {
+		if scope.Origin.Tenant, err = a.expressionTenant(ctx, scope.Origin.Tenant); err != nil {
 			return nil, err
 		}
-		if env.Fallback, err = a.clusterVariableScope(ctx, tenant); err != nil {
+		if env.Fallback, err = a.expressionContext(ctx, scope.Origin); err != nil {
 			return nil, err
 		}
 	}
@@ -137,16 +143,33 @@ func (a *API) evaluateExpression(
 	return out, nil
 }
 
-// clusterVariableScope returns the cluster variables of a tenant as FEEL variables.
-func (a *API) clusterVariableScope(ctx context.Context, tenant string) (feel.Variables, error) {
+// readScope returns the named variables and the origin of the request's scopeKey. Without a key the scope is empty.
+func (a *API) readScope(
+	ctx context.Context, r *contract.ExpressionEvaluationRequest, names []string,
+) (*engine.ScopeSnapshot, error) {
+	tenant := r.TenantID.Value()
+	key, ok := r.ScopeKey.Get()
+	if !ok {
+		return &engine.ScopeSnapshot{Origin: engine.ExpressionOrigin{Tenant: tenant}}, nil
+	}
+	scope, err := execute[*engine.ScopeSnapshot](ctx, a, &engine.ReadScope{Key: int64(key), Names: names})
+	// Clients fill in the default tenant when the application sets none.
+	if err == nil && engine.TenantOrDefault(tenant) != engine.DefaultTenant && tenant != scope.Origin.Tenant {
+		return nil, invalidField("tenantId", "must be omitted or name the tenant of the scope, '"+scope.Origin.Tenant+"'")
+	}
+	return scope, err
+}
+
+// expressionContext returns engine.ContextRoot as a FEEL variable.
+func (a *API) expressionContext(ctx context.Context, origin engine.ExpressionOrigin) (feel.Variables, error) {
 	ctx, cancel, err := a.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer cancel()
-	all, own, err := a.unrestricted.ClusterValues(ctx, tenant)
+	all, own, err := a.unrestricted.ClusterValues(ctx, origin.Tenant)
 	if err != nil {
 		return nil, searchProblem(err)
 	}
-	return feel.VariablesMap{engine.ContextRoot: engine.ExpressionOrigin{}.Context(engine.ClusterVariableContext(all, own))}, nil
+	return feel.VariablesMap{engine.ContextRoot: origin.Context(engine.ClusterVariableContext(all, own))}, nil
 }

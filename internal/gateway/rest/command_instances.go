@@ -13,6 +13,13 @@ import (
 
 // registerInstanceCommands sets the command handlers for process instances, element instances and incidents.
 func (a *API) registerInstanceCommands(h *contract.Handlers) {
+	h.AssignProcessInstanceBusinessID = func(
+		ctx context.Context, in *contract.AssignProcessInstanceBusinessIDInput,
+	) error {
+		cmd := &engine.AssignBusinessID{Key: int64(in.ProcessInstanceKey), BusinessID: in.Body.BusinessID}
+		_, err := execute[any](ctx, a, cmd)
+		return err
+	}
 	h.CreateProcessInstance = a.createProcessInstance
 	h.CancelProcessInstance = func(ctx context.Context, in *contract.CancelProcessInstanceInput) error {
 		_, err := execute[any](ctx, a, &engine.CancelInstance{Key: int64(in.ProcessInstanceKey)})

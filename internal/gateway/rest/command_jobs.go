@@ -16,40 +16,57 @@ func (a *API) registerJobCommands(h *contract.Handlers) {
 	h.CompleteJob = func(ctx context.Context, in *contract.CompleteJobInput) error {
 		doc := cloneVariables(in.Body.Variables)
 		_, err := execute[any](ctx, a, &engine.CompleteJob{
-			Key:       int64(in.JobKey),
-			Variables: doc,
-			Task:      taskResult(in.Body.Result),
-			AdHoc:     adHocResult(in.Body.Result),
+			Key:        int64(in.JobKey),
+			Variables:  doc,
+			Task:       taskResult(in.Body.Result),
+			AdHoc:      adHocResult(in.Body.Result),
+			LeaseToken: in.Body.JobLeaseToken.Value(),
+			BusinessID: in.Body.BusinessID.Value(),
 		})
 		return err
 	}
 	h.FailJob = func(ctx context.Context, in *contract.FailJobInput) error {
 		doc := cloneVariables(in.Body.Variables)
 		_, err := execute[any](ctx, a, &engine.FailJob{Key: int64(in.JobKey), Retries: in.Body.Retries,
-			Message: in.Body.ErrorMessage.Value(), Backoff: clampMillis(in.Body.RetryBackOff), Variables: doc})
+			Message: in.Body.ErrorMessage.Value(), Backoff: clampMillis(in.Body.RetryBackOff), Variables: doc,
+			LeaseToken: in.Body.JobLeaseToken.Value()})
 		return err
 	}
 	h.ThrowJobError = func(ctx context.Context, in *contract.ThrowJobErrorInput) error {
 		doc := cloneVariables(in.Body.Variables)
 		_, err := execute[any](ctx, a, &engine.ThrowError{Key: int64(in.JobKey), Code: in.Body.ErrorCode,
-			Message: in.Body.ErrorMessage.Value(), Variables: doc})
+			Message: in.Body.ErrorMessage.Value(), Variables: doc, LeaseToken: in.Body.JobLeaseToken.Value()})
 		return err
 	}
 	h.UpdateJob = func(ctx context.Context, in *contract.UpdateJobInput) error {
-		cmd := &engine.UpdateJob{Key: int64(in.JobKey)}
-		if r, ok := in.Body.Changeset.Retries.Get(); ok {
-			cmd.Retries = &r
+		cmd, err := jobUpdate(&in.Body.Changeset)
+		if err != nil {
+			return err
 		}
-		if t, ok := in.Body.Changeset.Timeout.Get(); ok {
-			t = clampMillis(t)
-			cmd.Timeout = &t
-		}
-		if cmd.Retries == nil && cmd.Timeout == nil {
-			return invalidField("changeset", "must change retries, timeout or both, but changes nothing")
-		}
-		_, err := execute[any](ctx, a, cmd)
+		cmd.Key, cmd.LeaseToken = int64(in.JobKey), in.Body.JobLeaseToken.Value()
+		_, err = execute[any](ctx, a, cmd)
 		return err
 	}
+	h.UpdateJobsBatchOperation = a.batches().updateJobs
+}
+
+// jobUpdate converts a changeset to a command without a job key.
+func jobUpdate(changes *contract.JobChangeset) (*engine.UpdateJob, error) {
+	cmd := &engine.UpdateJob{}
+	if r, ok := changes.Retries.Get(); ok {
+		cmd.Retries = &r
+	}
+	if t, ok := changes.Timeout.Get(); ok {
+		t = clampMillis(t)
+		cmd.Timeout = &t
+	}
+	if p, ok := changes.Priority.Get(); ok {
+		cmd.Priority = &p
+	}
+	if *cmd == (engine.UpdateJob{}) {
+		return nil, invalidField("changeset", "must change retries, timeout or priority, but changes nothing")
+	}
+	return cmd, nil
 }
 
 // adHocResult converts the result of an ad-hoc sub-process job. It returns nil if r is nil.
@@ -117,6 +134,8 @@ func (a *API) activateJobs(ctx context.Context, in *contract.ActivateJobsInput) 
 		Fetch:   body.FetchVariable,
 		Tenants: tenants,
 		Wait:    clampMillis(body.RequestTimeout.Value()),
+
+		WithLease: body.WithLease.Value(),
 	}
 	if cmd.Wait == 0 {
 		cmd.Wait = a.options.RequestTimeout.Milliseconds()
@@ -166,6 +185,9 @@ func fillActivatedJob(r *contract.ActivatedJobResult, j *engine.ActivatedJob) {
 		Kind:                     contract.JobKind(j.JobKind),
 		ListenerEventType:        contract.JobListenerEventType(j.ListenerEvent),
 		Tags:                     j.Tags,
+		Priority:                 j.Priority,
+		BusinessID:               contract.NonZero(j.BusinessID),
+		JobLeaseToken:            contract.NonZero(j.LeaseToken),
 		RootProcessInstanceKey:   contract.NonZero(contract.ProcessInstanceKey(j.RootInstance)),
 	}
 	if t := j.UserTask; t != nil {

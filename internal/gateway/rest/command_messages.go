@@ -20,6 +20,7 @@ func (a *API) registerEventCommands(h *contract.Handlers) {
 			TimeToLive:     clampMillis(max(b.TimeToLive, 0)),
 			Variables:      cloneVariables(b.Variables),
 			Tenant:         b.TenantID.Value(),
+			BusinessID:     b.BusinessID.Value(),
 		}
 		v, err := execute[*engine.Published](ctx, a, cmd)
 		if err != nil {
@@ -36,6 +37,7 @@ func (a *API) registerEventCommands(h *contract.Handlers) {
 			CorrelationKey: b.CorrelationKey,
 			Variables:      cloneVariables(b.Variables),
 			Tenant:         b.TenantID.Value(),
+			BusinessID:     b.BusinessID.Value(),
 		}
 		v, err := execute[*engine.Correlated](ctx, a, cmd)
 		if err != nil {

@@ -123,6 +123,7 @@ func toDecisionInstance(r *record.DecisionInstance) contract.DecisionInstanceRes
 		ProcessInstanceKey:            keyOrMinusOne[contract.ProcessInstanceKey](r.ProcessInstanceKey),
 		RootProcessInstanceKey:        optionalKey[contract.ProcessInstanceKey](r.RootProcessInstance),
 		ElementInstanceKey:            keyOrMinusOne[contract.ElementInstanceKey](r.ElementInstanceKey),
+		BusinessID:                    contract.NonZero(r.BusinessID),
 		TenantID:                      r.TenantID,
 	}
 }
@@ -155,6 +156,7 @@ func toDecisionInstanceDetails(r *record.DecisionInstance) *contract.DecisionIns
 		ProcessInstanceKey:            s.ProcessInstanceKey,
 		RootProcessInstanceKey:        s.RootProcessInstanceKey,
 		ElementInstanceKey:            s.ElementInstanceKey,
+		BusinessID:                    contract.NonZero(r.BusinessID),
 		TenantID:                      s.TenantID,
 		EvaluatedInputs:               evaluatedInputs(r.Inputs),
 		MatchedRules:                  matchedRules(r.Rules),

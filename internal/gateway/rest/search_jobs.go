@@ -40,6 +40,8 @@ func toJob(r *record.Job) contract.JobSearchResult {
 		RootProcessInstanceKey:   optionalKey[contract.ProcessInstanceKey](r.RootInstance),
 		ElementID:                contract.NonZero(r.ElementID),
 		ElementInstanceKey:       contract.ElementInstanceKey(r.ElementInstance),
+		BusinessID:               contract.NonZero(r.BusinessID),
+		Priority:                 r.Priority,
 		TenantID:                 r.TenantID,
 	}
 }

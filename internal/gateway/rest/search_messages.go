@@ -42,6 +42,7 @@ func toMessageSubscription(r *record.MessageSubscription) contract.MessageSubscr
 		RootProcessInstanceKey:   optionalKey[contract.ProcessInstanceKey](r.RootInstance),
 		ElementID:                r.ElementID,
 		ElementInstanceKey:       optionalKey[contract.ElementInstanceKey](r.ElementInstance),
+		BusinessID:               contract.NonZero(r.BusinessID),
 		TenantID:                 r.TenantID,
 	}
 }
@@ -60,6 +61,7 @@ func toCorrelation(r *record.Correlation) contract.CorrelatedMessageSubscription
 		RootProcessInstanceKey: optionalKey[contract.ProcessInstanceKey](r.RootInstance),
 		ElementID:              r.ElementID,
 		ElementInstanceKey:     optionalKey[contract.ElementInstanceKey](r.ElementInstance),
+		BusinessID:             contract.NonZero(r.BusinessID),
 		TenantID:               r.TenantID,
 	}
 }

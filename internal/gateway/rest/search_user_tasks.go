@@ -62,6 +62,7 @@ func toUserTask(r *record.UserTask) contract.UserTaskResult {
 		RootProcessInstanceKey:   optionalKey[contract.ProcessInstanceKey](r.RootInstance),
 		ElementID:                r.ElementID,
 		ElementInstanceKey:       contract.ElementInstanceKey(r.ElementInstance),
+		BusinessID:               contract.NonZero(r.BusinessID),
 		TenantID:                 r.TenantID,
 		Tags:                     r.Tags,
 	}

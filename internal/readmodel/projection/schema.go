@@ -133,7 +133,11 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 		}
 		for _, c := range t.stored {
 			if present != nil && !slices.Contains(present, c.Name) {
-				do("ALTER TABLE %s ADD COLUMN %s", t.Table, c.declaration())
+				declaration := c.declaration()
+				if c.Kind == KindNumber && !c.Nullable {
+					declaration += " DEFAULT 0" // existing rows read as 0, so filters must see the same
+				}
+				do("ALTER TABLE %s ADD COLUMN %s", t.Table, declaration)
 			}
 		}
 		for _, i := range t.indexes {

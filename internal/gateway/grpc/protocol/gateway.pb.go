@@ -1,4 +1,4 @@
-// The gRPC API of Camunda 8.9. Fields mean the same as their namesakes in the REST API.
+// The gRPC API of Camunda 8.10. Fields mean the same as their namesakes in the REST API.
 // JSON documents are strings, keys are integers, and times are milliseconds.
 //
 // make generate regenerates the Go code.
@@ -135,6 +135,8 @@ const (
 	ActivatedJob_START       ActivatedJob_ListenerEventType = 5
 	ActivatedJob_UNSPECIFIED ActivatedJob_ListenerEventType = 6
 	ActivatedJob_UPDATING    ActivatedJob_ListenerEventType = 7
+	ActivatedJob_BEFORE_ALL  ActivatedJob_ListenerEventType = 8
+	ActivatedJob_CANCEL      ActivatedJob_ListenerEventType = 9
 )
 
 // Enum value maps for ActivatedJob_ListenerEventType.
@@ -148,6 +150,8 @@ var (
 		5: "START",
 		6: "UNSPECIFIED",
 		7: "UPDATING",
+		8: "BEFORE_ALL",
+		9: "CANCEL",
 	}
 	ActivatedJob_ListenerEventType_value = map[string]int32{
 		"ASSIGNING":   0,
@@ -158,6 +162,8 @@ var (
 		"START":       5,
 		"UNSPECIFIED": 6,
 		"UPDATING":    7,
+		"BEFORE_ALL":  8,
+		"CANCEL":      9,
 	}
 )
 
@@ -299,21 +305,23 @@ const (
 	BatchOperationCreatedResult_RESOLVE_INCIDENT           BatchOperationCreatedResult_BatchOperationTypeEnum = 7
 	BatchOperationCreatedResult_UPDATE_VARIABLE            BatchOperationCreatedResult_BatchOperationTypeEnum = 8
 	BatchOperationCreatedResult_DELETE_DECISION_INSTANCE   BatchOperationCreatedResult_BatchOperationTypeEnum = 9
+	BatchOperationCreatedResult_UPDATE_JOB                 BatchOperationCreatedResult_BatchOperationTypeEnum = 10
 )
 
 // Enum value maps for BatchOperationCreatedResult_BatchOperationTypeEnum.
 var (
 	BatchOperationCreatedResult_BatchOperationTypeEnum_name = map[int32]string{
-		0: "ADD_VARIABLE",
-		1: "CANCEL_PROCESS_INSTANCE",
-		2: "DELETE_DECISION_DEFINITION",
-		3: "DELETE_PROCESS_DEFINITION",
-		4: "DELETE_PROCESS_INSTANCE",
-		5: "MIGRATE_PROCESS_INSTANCE",
-		6: "MODIFY_PROCESS_INSTANCE",
-		7: "RESOLVE_INCIDENT",
-		8: "UPDATE_VARIABLE",
-		9: "DELETE_DECISION_INSTANCE",
+		0:  "ADD_VARIABLE",
+		1:  "CANCEL_PROCESS_INSTANCE",
+		2:  "DELETE_DECISION_DEFINITION",
+		3:  "DELETE_PROCESS_DEFINITION",
+		4:  "DELETE_PROCESS_INSTANCE",
+		5:  "MIGRATE_PROCESS_INSTANCE",
+		6:  "MODIFY_PROCESS_INSTANCE",
+		7:  "RESOLVE_INCIDENT",
+		8:  "UPDATE_VARIABLE",
+		9:  "DELETE_DECISION_INSTANCE",
+		10: "UPDATE_JOB",
 	}
 	BatchOperationCreatedResult_BatchOperationTypeEnum_value = map[string]int32{
 		"ADD_VARIABLE":               0,
@@ -326,6 +334,7 @@ var (
 		"RESOLVE_INCIDENT":           7,
 		"UPDATE_VARIABLE":            8,
 		"DELETE_DECISION_INSTANCE":   9,
+		"UPDATE_JOB":                 10,
 	}
 )
 
@@ -364,6 +373,7 @@ type StreamActivatedJobsRequest struct {
 	FetchVariable []string               `protobuf:"bytes,5,rep,name=fetchVariable,proto3" json:"fetchVariable,omitempty"`
 	TenantIds     []string               `protobuf:"bytes,6,rep,name=tenantIds,proto3" json:"tenantIds,omitempty"`
 	TenantFilter  TenantFilter           `protobuf:"varint,7,opt,name=tenantFilter,proto3,enum=gateway_protocol.TenantFilter" json:"tenantFilter,omitempty"`
+	WithLease     bool                   `protobuf:"varint,8,opt,name=withLease,proto3" json:"withLease,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -440,6 +450,13 @@ func (x *StreamActivatedJobsRequest) GetTenantFilter() TenantFilter {
 	return TenantFilter_PROVIDED
 }
 
+func (x *StreamActivatedJobsRequest) GetWithLease() bool {
+	if x != nil {
+		return x.WithLease
+	}
+	return false
+}
+
 type ActivateJobsRequest struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Type              string                 `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"`
@@ -450,6 +467,7 @@ type ActivateJobsRequest struct {
 	RequestTimeout    int64                  `protobuf:"varint,6,opt,name=requestTimeout,proto3" json:"requestTimeout,omitempty"`
 	TenantIds         []string               `protobuf:"bytes,7,rep,name=tenantIds,proto3" json:"tenantIds,omitempty"`
 	TenantFilter      TenantFilter           `protobuf:"varint,8,opt,name=tenantFilter,proto3,enum=gateway_protocol.TenantFilter" json:"tenantFilter,omitempty"`
+	WithLease         bool                   `protobuf:"varint,9,opt,name=withLease,proto3" json:"withLease,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -540,6 +558,13 @@ func (x *ActivateJobsRequest) GetTenantFilter() TenantFilter {
 	return TenantFilter_PROVIDED
 }
 
+func (x *ActivateJobsRequest) GetWithLease() bool {
+	if x != nil {
+		return x.WithLease
+	}
+	return false
+}
+
 type ActivateJobsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Jobs          []*ActivatedJob        `protobuf:"bytes,1,rep,name=jobs,proto3" json:"jobs,omitempty"`
@@ -604,6 +629,10 @@ type ActivatedJob struct {
 	Kind                     ActivatedJob_JobKind           `protobuf:"varint,16,opt,name=kind,proto3,enum=gateway_protocol.ActivatedJob_JobKind" json:"kind,omitempty"`
 	ListenerEventType        ActivatedJob_ListenerEventType `protobuf:"varint,17,opt,name=listenerEventType,proto3,enum=gateway_protocol.ActivatedJob_ListenerEventType" json:"listenerEventType,omitempty"`
 	Tags                     []string                       `protobuf:"bytes,18,rep,name=tags,proto3" json:"tags,omitempty"`
+	Priority                 int32                          `protobuf:"varint,19,opt,name=priority,proto3" json:"priority,omitempty"`
+	BusinessId               string                         `protobuf:"bytes,20,opt,name=businessId,proto3" json:"businessId,omitempty"`
+	JobLeaseToken            *string                        `protobuf:"bytes,21,opt,name=jobLeaseToken,proto3,oneof" json:"jobLeaseToken,omitempty"`
+	PhysicalTenantId         string                         `protobuf:"bytes,22,opt,name=physicalTenantId,proto3" json:"physicalTenantId,omitempty"`
 	unknownFields            protoimpl.UnknownFields
 	sizeCache                protoimpl.SizeCache
 }
@@ -762,6 +791,34 @@ func (x *ActivatedJob) GetTags() []string {
 		return x.Tags
 	}
 	return nil
+}
+
+func (x *ActivatedJob) GetPriority() int32 {
+	if x != nil {
+		return x.Priority
+	}
+	return 0
+}
+
+func (x *ActivatedJob) GetBusinessId() string {
+	if x != nil {
+		return x.BusinessId
+	}
+	return ""
+}
+
+func (x *ActivatedJob) GetJobLeaseToken() string {
+	if x != nil && x.JobLeaseToken != nil {
+		return *x.JobLeaseToken
+	}
+	return ""
+}
+
+func (x *ActivatedJob) GetPhysicalTenantId() string {
+	if x != nil {
+		return x.PhysicalTenantId
+	}
+	return ""
 }
 
 type UserTaskProperties struct {
@@ -973,6 +1030,8 @@ type CompleteJobRequest struct {
 	JobKey        int64                  `protobuf:"varint,1,opt,name=jobKey,proto3" json:"jobKey,omitempty"`
 	Variables     string                 `protobuf:"bytes,2,opt,name=variables,proto3" json:"variables,omitempty"`
 	Result        *JobResult             `protobuf:"bytes,3,opt,name=result,proto3,oneof" json:"result,omitempty"`
+	JobLeaseToken *string                `protobuf:"bytes,4,opt,name=jobLeaseToken,proto3,oneof" json:"jobLeaseToken,omitempty"`
+	BusinessId    *string                `protobuf:"bytes,5,opt,name=businessId,proto3,oneof" json:"businessId,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1026,6 +1085,20 @@ func (x *CompleteJobRequest) GetResult() *JobResult {
 		return x.Result
 	}
 	return nil
+}
+
+func (x *CompleteJobRequest) GetJobLeaseToken() string {
+	if x != nil && x.JobLeaseToken != nil {
+		return *x.JobLeaseToken
+	}
+	return ""
+}
+
+func (x *CompleteJobRequest) GetBusinessId() string {
+	if x != nil && x.BusinessId != nil {
+		return *x.BusinessId
+	}
+	return ""
 }
 
 type JobResult struct {
@@ -3124,6 +3197,7 @@ type FailJobRequest struct {
 	ErrorMessage  string                 `protobuf:"bytes,3,opt,name=errorMessage,proto3" json:"errorMessage,omitempty"`
 	RetryBackOff  int64                  `protobuf:"varint,4,opt,name=retryBackOff,proto3" json:"retryBackOff,omitempty"`
 	Variables     string                 `protobuf:"bytes,5,opt,name=variables,proto3" json:"variables,omitempty"`
+	JobLeaseToken *string                `protobuf:"bytes,6,opt,name=jobLeaseToken,proto3,oneof" json:"jobLeaseToken,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3193,6 +3267,13 @@ func (x *FailJobRequest) GetVariables() string {
 	return ""
 }
 
+func (x *FailJobRequest) GetJobLeaseToken() string {
+	if x != nil && x.JobLeaseToken != nil {
+		return *x.JobLeaseToken
+	}
+	return ""
+}
+
 type FailJobResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -3235,6 +3316,7 @@ type ThrowErrorRequest struct {
 	ErrorCode     string                 `protobuf:"bytes,2,opt,name=errorCode,proto3" json:"errorCode,omitempty"`
 	ErrorMessage  string                 `protobuf:"bytes,3,opt,name=errorMessage,proto3" json:"errorMessage,omitempty"`
 	Variables     string                 `protobuf:"bytes,4,opt,name=variables,proto3" json:"variables,omitempty"`
+	JobLeaseToken *string                `protobuf:"bytes,5,opt,name=jobLeaseToken,proto3,oneof" json:"jobLeaseToken,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3297,6 +3379,13 @@ func (x *ThrowErrorRequest) GetVariables() string {
 	return ""
 }
 
+func (x *ThrowErrorRequest) GetJobLeaseToken() string {
+	if x != nil && x.JobLeaseToken != nil {
+		return *x.JobLeaseToken
+	}
+	return ""
+}
+
 type ThrowErrorResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -3341,6 +3430,7 @@ type PublishMessageRequest struct {
 	MessageId      string                 `protobuf:"bytes,4,opt,name=messageId,proto3" json:"messageId,omitempty"`
 	Variables      string                 `protobuf:"bytes,5,opt,name=variables,proto3" json:"variables,omitempty"`
 	TenantId       string                 `protobuf:"bytes,6,opt,name=tenantId,proto3" json:"tenantId,omitempty"`
+	BusinessId     *string                `protobuf:"bytes,7,opt,name=businessId,proto3,oneof" json:"businessId,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -3413,6 +3503,13 @@ func (x *PublishMessageRequest) GetVariables() string {
 func (x *PublishMessageRequest) GetTenantId() string {
 	if x != nil {
 		return x.TenantId
+	}
+	return ""
+}
+
+func (x *PublishMessageRequest) GetBusinessId() string {
+	if x != nil && x.BusinessId != nil {
+		return *x.BusinessId
 	}
 	return ""
 }
@@ -3684,6 +3781,8 @@ type BrokerInfo struct {
 	Port          int32                  `protobuf:"varint,3,opt,name=port,proto3" json:"port,omitempty"`
 	Partitions    []*Partition           `protobuf:"bytes,4,rep,name=partitions,proto3" json:"partitions,omitempty"`
 	Version       string                 `protobuf:"bytes,5,opt,name=version,proto3" json:"version,omitempty"`
+	BrokerId      string                 `protobuf:"bytes,6,opt,name=brokerId,proto3" json:"brokerId,omitempty"`
+	Zone          string                 `protobuf:"bytes,7,opt,name=zone,proto3" json:"zone,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3753,6 +3852,20 @@ func (x *BrokerInfo) GetVersion() string {
 	return ""
 }
 
+func (x *BrokerInfo) GetBrokerId() string {
+	if x != nil {
+		return x.BrokerId
+	}
+	return ""
+}
+
+func (x *BrokerInfo) GetZone() string {
+	if x != nil {
+		return x.Zone
+	}
+	return ""
+}
+
 type Partition struct {
 	state         protoimpl.MessageState          `protogen:"open.v1"`
 	PartitionId   int32                           `protobuf:"varint,1,opt,name=partitionId,proto3" json:"partitionId,omitempty"`
@@ -3818,6 +3931,7 @@ type UpdateJobRetriesRequest struct {
 	JobKey             int64                  `protobuf:"varint,1,opt,name=jobKey,proto3" json:"jobKey,omitempty"`
 	Retries            int32                  `protobuf:"varint,2,opt,name=retries,proto3" json:"retries,omitempty"`
 	OperationReference *uint64                `protobuf:"varint,3,opt,name=operationReference,proto3,oneof" json:"operationReference,omitempty"`
+	JobLeaseToken      *string                `protobuf:"bytes,4,opt,name=jobLeaseToken,proto3,oneof" json:"jobLeaseToken,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -3873,6 +3987,13 @@ func (x *UpdateJobRetriesRequest) GetOperationReference() uint64 {
 	return 0
 }
 
+func (x *UpdateJobRetriesRequest) GetJobLeaseToken() string {
+	if x != nil && x.JobLeaseToken != nil {
+		return *x.JobLeaseToken
+	}
+	return ""
+}
+
 type UpdateJobRetriesResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -3914,6 +4035,7 @@ type UpdateJobTimeoutRequest struct {
 	JobKey             int64                  `protobuf:"varint,1,opt,name=jobKey,proto3" json:"jobKey,omitempty"`
 	Timeout            int64                  `protobuf:"varint,2,opt,name=timeout,proto3" json:"timeout,omitempty"`
 	OperationReference *uint64                `protobuf:"varint,3,opt,name=operationReference,proto3,oneof" json:"operationReference,omitempty"`
+	JobLeaseToken      *string                `protobuf:"bytes,4,opt,name=jobLeaseToken,proto3,oneof" json:"jobLeaseToken,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -3967,6 +4089,13 @@ func (x *UpdateJobTimeoutRequest) GetOperationReference() uint64 {
 		return *x.OperationReference
 	}
 	return 0
+}
+
+func (x *UpdateJobTimeoutRequest) GetJobLeaseToken() string {
+	if x != nil && x.JobLeaseToken != nil {
+		return *x.JobLeaseToken
+	}
+	return ""
 }
 
 type UpdateJobTimeoutResponse struct {
@@ -4773,6 +4902,198 @@ func (x *EvaluateConditionalResponse) GetTenantId() string {
 	return ""
 }
 
+type UpdateJobPriorityRequest struct {
+	state              protoimpl.MessageState `protogen:"open.v1"`
+	JobKey             int64                  `protobuf:"varint,1,opt,name=jobKey,proto3" json:"jobKey,omitempty"`
+	Priority           *int32                 `protobuf:"varint,2,opt,name=priority,proto3,oneof" json:"priority,omitempty"`
+	OperationReference *uint64                `protobuf:"varint,3,opt,name=operationReference,proto3,oneof" json:"operationReference,omitempty"`
+	JobLeaseToken      *string                `protobuf:"bytes,4,opt,name=jobLeaseToken,proto3,oneof" json:"jobLeaseToken,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
+}
+
+func (x *UpdateJobPriorityRequest) Reset() {
+	*x = UpdateJobPriorityRequest{}
+	mi := &file_gateway_proto_msgTypes[67]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UpdateJobPriorityRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UpdateJobPriorityRequest) ProtoMessage() {}
+
+func (x *UpdateJobPriorityRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_gateway_proto_msgTypes[67]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UpdateJobPriorityRequest.ProtoReflect.Descriptor instead.
+func (*UpdateJobPriorityRequest) Descriptor() ([]byte, []int) {
+	return file_gateway_proto_rawDescGZIP(), []int{67}
+}
+
+func (x *UpdateJobPriorityRequest) GetJobKey() int64 {
+	if x != nil {
+		return x.JobKey
+	}
+	return 0
+}
+
+func (x *UpdateJobPriorityRequest) GetPriority() int32 {
+	if x != nil && x.Priority != nil {
+		return *x.Priority
+	}
+	return 0
+}
+
+func (x *UpdateJobPriorityRequest) GetOperationReference() uint64 {
+	if x != nil && x.OperationReference != nil {
+		return *x.OperationReference
+	}
+	return 0
+}
+
+func (x *UpdateJobPriorityRequest) GetJobLeaseToken() string {
+	if x != nil && x.JobLeaseToken != nil {
+		return *x.JobLeaseToken
+	}
+	return ""
+}
+
+type UpdateJobPriorityResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UpdateJobPriorityResponse) Reset() {
+	*x = UpdateJobPriorityResponse{}
+	mi := &file_gateway_proto_msgTypes[68]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UpdateJobPriorityResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UpdateJobPriorityResponse) ProtoMessage() {}
+
+func (x *UpdateJobPriorityResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_gateway_proto_msgTypes[68]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UpdateJobPriorityResponse.ProtoReflect.Descriptor instead.
+func (*UpdateJobPriorityResponse) Descriptor() ([]byte, []int) {
+	return file_gateway_proto_rawDescGZIP(), []int{68}
+}
+
+type AssignProcessInstanceBusinessIdRequest struct {
+	state              protoimpl.MessageState `protogen:"open.v1"`
+	ProcessInstanceKey int64                  `protobuf:"varint,1,opt,name=processInstanceKey,proto3" json:"processInstanceKey,omitempty"`
+	BusinessId         string                 `protobuf:"bytes,2,opt,name=businessId,proto3" json:"businessId,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
+}
+
+func (x *AssignProcessInstanceBusinessIdRequest) Reset() {
+	*x = AssignProcessInstanceBusinessIdRequest{}
+	mi := &file_gateway_proto_msgTypes[69]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AssignProcessInstanceBusinessIdRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AssignProcessInstanceBusinessIdRequest) ProtoMessage() {}
+
+func (x *AssignProcessInstanceBusinessIdRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_gateway_proto_msgTypes[69]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AssignProcessInstanceBusinessIdRequest.ProtoReflect.Descriptor instead.
+func (*AssignProcessInstanceBusinessIdRequest) Descriptor() ([]byte, []int) {
+	return file_gateway_proto_rawDescGZIP(), []int{69}
+}
+
+func (x *AssignProcessInstanceBusinessIdRequest) GetProcessInstanceKey() int64 {
+	if x != nil {
+		return x.ProcessInstanceKey
+	}
+	return 0
+}
+
+func (x *AssignProcessInstanceBusinessIdRequest) GetBusinessId() string {
+	if x != nil {
+		return x.BusinessId
+	}
+	return ""
+}
+
+type AssignProcessInstanceBusinessIdResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AssignProcessInstanceBusinessIdResponse) Reset() {
+	*x = AssignProcessInstanceBusinessIdResponse{}
+	mi := &file_gateway_proto_msgTypes[70]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AssignProcessInstanceBusinessIdResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AssignProcessInstanceBusinessIdResponse) ProtoMessage() {}
+
+func (x *AssignProcessInstanceBusinessIdResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_gateway_proto_msgTypes[70]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AssignProcessInstanceBusinessIdResponse.ProtoReflect.Descriptor instead.
+func (*AssignProcessInstanceBusinessIdResponse) Descriptor() ([]byte, []int) {
+	return file_gateway_proto_rawDescGZIP(), []int{70}
+}
+
 type ModifyProcessInstanceRequest_ActivateInstruction struct {
 	state                      protoimpl.MessageState                              `protogen:"open.v1"`
 	ElementId                  string                                              `protobuf:"bytes,1,opt,name=elementId,proto3" json:"elementId,omitempty"`
@@ -4784,7 +5105,7 @@ type ModifyProcessInstanceRequest_ActivateInstruction struct {
 
 func (x *ModifyProcessInstanceRequest_ActivateInstruction) Reset() {
 	*x = ModifyProcessInstanceRequest_ActivateInstruction{}
-	mi := &file_gateway_proto_msgTypes[67]
+	mi := &file_gateway_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4796,7 +5117,7 @@ func (x *ModifyProcessInstanceRequest_ActivateInstruction) String() string {
 func (*ModifyProcessInstanceRequest_ActivateInstruction) ProtoMessage() {}
 
 func (x *ModifyProcessInstanceRequest_ActivateInstruction) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_proto_msgTypes[67]
+	mi := &file_gateway_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4843,7 +5164,7 @@ type ModifyProcessInstanceRequest_VariableInstruction struct {
 
 func (x *ModifyProcessInstanceRequest_VariableInstruction) Reset() {
 	*x = ModifyProcessInstanceRequest_VariableInstruction{}
-	mi := &file_gateway_proto_msgTypes[68]
+	mi := &file_gateway_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4855,7 +5176,7 @@ func (x *ModifyProcessInstanceRequest_VariableInstruction) String() string {
 func (*ModifyProcessInstanceRequest_VariableInstruction) ProtoMessage() {}
 
 func (x *ModifyProcessInstanceRequest_VariableInstruction) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_proto_msgTypes[68]
+	mi := &file_gateway_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4895,7 +5216,7 @@ type ModifyProcessInstanceRequest_TerminateInstruction struct {
 
 func (x *ModifyProcessInstanceRequest_TerminateInstruction) Reset() {
 	*x = ModifyProcessInstanceRequest_TerminateInstruction{}
-	mi := &file_gateway_proto_msgTypes[69]
+	mi := &file_gateway_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4907,7 +5228,7 @@ func (x *ModifyProcessInstanceRequest_TerminateInstruction) String() string {
 func (*ModifyProcessInstanceRequest_TerminateInstruction) ProtoMessage() {}
 
 func (x *ModifyProcessInstanceRequest_TerminateInstruction) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_proto_msgTypes[69]
+	mi := &file_gateway_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4952,7 +5273,7 @@ type ModifyProcessInstanceRequest_MoveInstruction struct {
 
 func (x *ModifyProcessInstanceRequest_MoveInstruction) Reset() {
 	*x = ModifyProcessInstanceRequest_MoveInstruction{}
-	mi := &file_gateway_proto_msgTypes[70]
+	mi := &file_gateway_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4964,7 +5285,7 @@ func (x *ModifyProcessInstanceRequest_MoveInstruction) String() string {
 func (*ModifyProcessInstanceRequest_MoveInstruction) ProtoMessage() {}
 
 func (x *ModifyProcessInstanceRequest_MoveInstruction) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_proto_msgTypes[70]
+	mi := &file_gateway_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5039,7 +5360,7 @@ type MigrateProcessInstanceRequest_MigrationPlan struct {
 
 func (x *MigrateProcessInstanceRequest_MigrationPlan) Reset() {
 	*x = MigrateProcessInstanceRequest_MigrationPlan{}
-	mi := &file_gateway_proto_msgTypes[71]
+	mi := &file_gateway_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5051,7 +5372,7 @@ func (x *MigrateProcessInstanceRequest_MigrationPlan) String() string {
 func (*MigrateProcessInstanceRequest_MigrationPlan) ProtoMessage() {}
 
 func (x *MigrateProcessInstanceRequest_MigrationPlan) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_proto_msgTypes[71]
+	mi := &file_gateway_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5091,7 +5412,7 @@ type MigrateProcessInstanceRequest_MappingInstruction struct {
 
 func (x *MigrateProcessInstanceRequest_MappingInstruction) Reset() {
 	*x = MigrateProcessInstanceRequest_MappingInstruction{}
-	mi := &file_gateway_proto_msgTypes[72]
+	mi := &file_gateway_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5103,7 +5424,7 @@ func (x *MigrateProcessInstanceRequest_MappingInstruction) String() string {
 func (*MigrateProcessInstanceRequest_MappingInstruction) ProtoMessage() {}
 
 func (x *MigrateProcessInstanceRequest_MappingInstruction) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_proto_msgTypes[72]
+	mi := &file_gateway_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5137,14 +5458,15 @@ var File_gateway_proto protoreflect.FileDescriptor
 
 const file_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\rgateway.proto\x12\x10gateway_protocol\"\xea\x01\n" +
+	"\rgateway.proto\x12\x10gateway_protocol\"\x88\x02\n" +
 	"\x1aStreamActivatedJobsRequest\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x16\n" +
 	"\x06worker\x18\x02 \x01(\tR\x06worker\x12\x18\n" +
 	"\atimeout\x18\x03 \x01(\x03R\atimeout\x12$\n" +
 	"\rfetchVariable\x18\x05 \x03(\tR\rfetchVariable\x12\x1c\n" +
 	"\ttenantIds\x18\x06 \x03(\tR\ttenantIds\x12B\n" +
-	"\ftenantFilter\x18\a \x01(\x0e2\x1e.gateway_protocol.TenantFilterR\ftenantFilter\"\xb9\x02\n" +
+	"\ftenantFilter\x18\a \x01(\x0e2\x1e.gateway_protocol.TenantFilterR\ftenantFilter\x12\x1c\n" +
+	"\twithLease\x18\b \x01(\bR\twithLease\"\xd7\x02\n" +
 	"\x13ActivateJobsRequest\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x16\n" +
 	"\x06worker\x18\x02 \x01(\tR\x06worker\x12\x18\n" +
@@ -5153,9 +5475,10 @@ const file_gateway_proto_rawDesc = "" +
 	"\rfetchVariable\x18\x05 \x03(\tR\rfetchVariable\x12&\n" +
 	"\x0erequestTimeout\x18\x06 \x01(\x03R\x0erequestTimeout\x12\x1c\n" +
 	"\ttenantIds\x18\a \x03(\tR\ttenantIds\x12B\n" +
-	"\ftenantFilter\x18\b \x01(\x0e2\x1e.gateway_protocol.TenantFilterR\ftenantFilter\"J\n" +
+	"\ftenantFilter\x18\b \x01(\x0e2\x1e.gateway_protocol.TenantFilterR\ftenantFilter\x12\x1c\n" +
+	"\twithLease\x18\t \x01(\bR\twithLease\"J\n" +
 	"\x14ActivateJobsResponse\x122\n" +
-	"\x04jobs\x18\x01 \x03(\v2\x1e.gateway_protocol.ActivatedJobR\x04jobs\"\xdf\a\n" +
+	"\x04jobs\x18\x01 \x03(\v2\x1e.gateway_protocol.ActivatedJobR\x04jobs\"\xa0\t\n" +
 	"\fActivatedJob\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\x03R\x03key\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12.\n" +
@@ -5175,12 +5498,18 @@ const file_gateway_proto_rawDesc = "" +
 	"\buserTask\x18\x0f \x01(\v2$.gateway_protocol.UserTaskPropertiesH\x00R\buserTask\x88\x01\x01\x12:\n" +
 	"\x04kind\x18\x10 \x01(\x0e2&.gateway_protocol.ActivatedJob.JobKindR\x04kind\x12^\n" +
 	"\x11listenerEventType\x18\x11 \x01(\x0e20.gateway_protocol.ActivatedJob.ListenerEventTypeR\x11listenerEventType\x12\x12\n" +
-	"\x04tags\x18\x12 \x03(\tR\x04tags\"^\n" +
+	"\x04tags\x18\x12 \x03(\tR\x04tags\x12\x1a\n" +
+	"\bpriority\x18\x13 \x01(\x05R\bpriority\x12\x1e\n" +
+	"\n" +
+	"businessId\x18\x14 \x01(\tR\n" +
+	"businessId\x12)\n" +
+	"\rjobLeaseToken\x18\x15 \x01(\tH\x01R\rjobLeaseToken\x88\x01\x01\x12*\n" +
+	"\x10physicalTenantId\x18\x16 \x01(\tR\x10physicalTenantId\"^\n" +
 	"\aJobKind\x12\x10\n" +
 	"\fBPMN_ELEMENT\x10\x00\x12\x16\n" +
 	"\x12EXECUTION_LISTENER\x10\x01\x12\x11\n" +
 	"\rTASK_LISTENER\x10\x02\x12\x16\n" +
-	"\x12AD_HOC_SUB_PROCESS\x10\x03\"\x82\x01\n" +
+	"\x12AD_HOC_SUB_PROCESS\x10\x03\"\x9e\x01\n" +
 	"\x11ListenerEventType\x12\r\n" +
 	"\tASSIGNING\x10\x00\x12\r\n" +
 	"\tCANCELING\x10\x01\x12\x0e\n" +
@@ -5190,8 +5519,13 @@ const file_gateway_proto_rawDesc = "" +
 	"\x03END\x10\x04\x12\t\n" +
 	"\x05START\x10\x05\x12\x0f\n" +
 	"\vUNSPECIFIED\x10\x06\x12\f\n" +
-	"\bUPDATING\x10\aB\v\n" +
-	"\t_userTask\"\xdf\x03\n" +
+	"\bUPDATING\x10\a\x12\x0e\n" +
+	"\n" +
+	"BEFORE_ALL\x10\b\x12\n" +
+	"\n" +
+	"\x06CANCEL\x10\tB\v\n" +
+	"\t_userTaskB\x10\n" +
+	"\x0e_jobLeaseToken\"\xdf\x03\n" +
 	"\x12UserTaskProperties\x12\x1b\n" +
 	"\x06action\x18\x01 \x01(\tH\x00R\x06action\x88\x01\x01\x12\x1f\n" +
 	"\bassignee\x18\x02 \x01(\tH\x01R\bassignee\x88\x01\x01\x12(\n" +
@@ -5217,12 +5551,18 @@ const file_gateway_proto_rawDesc = "" +
 	"\x12processInstanceKey\x18\x01 \x01(\x03R\x12processInstanceKey\x123\n" +
 	"\x12operationReference\x18\x02 \x01(\x04H\x00R\x12operationReference\x88\x01\x01B\x15\n" +
 	"\x13_operationReference\"\x1f\n" +
-	"\x1dCancelProcessInstanceResponse\"\x8f\x01\n" +
+	"\x1dCancelProcessInstanceResponse\"\x80\x02\n" +
 	"\x12CompleteJobRequest\x12\x16\n" +
 	"\x06jobKey\x18\x01 \x01(\x03R\x06jobKey\x12\x1c\n" +
 	"\tvariables\x18\x02 \x01(\tR\tvariables\x128\n" +
-	"\x06result\x18\x03 \x01(\v2\x1b.gateway_protocol.JobResultH\x00R\x06result\x88\x01\x01B\t\n" +
-	"\a_result\"\x9a\x04\n" +
+	"\x06result\x18\x03 \x01(\v2\x1b.gateway_protocol.JobResultH\x00R\x06result\x88\x01\x01\x12)\n" +
+	"\rjobLeaseToken\x18\x04 \x01(\tH\x01R\rjobLeaseToken\x88\x01\x01\x12#\n" +
+	"\n" +
+	"businessId\x18\x05 \x01(\tH\x02R\n" +
+	"businessId\x88\x01\x01B\t\n" +
+	"\a_resultB\x10\n" +
+	"\x0e_jobLeaseTokenB\r\n" +
+	"\v_businessId\"\x9a\x04\n" +
 	"\tJobResult\x12\x1b\n" +
 	"\x06denied\x18\x01 \x01(\bH\x00R\x06denied\x88\x01\x01\x12M\n" +
 	"\vcorrections\x18\x02 \x01(\v2&.gateway_protocol.JobResultCorrectionsH\x01R\vcorrections\x88\x01\x01\x12'\n" +
@@ -5416,20 +5756,24 @@ const file_gateway_proto_rawDesc = "" +
 	"\aversion\x18\x02 \x01(\x05R\aversion\x12\x18\n" +
 	"\aformKey\x18\x03 \x01(\x03R\aformKey\x12\"\n" +
 	"\fresourceName\x18\x04 \x01(\tR\fresourceName\x12\x1a\n" +
-	"\btenantId\x18\x05 \x01(\tR\btenantId\"\xa8\x01\n" +
+	"\btenantId\x18\x05 \x01(\tR\btenantId\"\xe5\x01\n" +
 	"\x0eFailJobRequest\x12\x16\n" +
 	"\x06jobKey\x18\x01 \x01(\x03R\x06jobKey\x12\x18\n" +
 	"\aretries\x18\x02 \x01(\x05R\aretries\x12\"\n" +
 	"\ferrorMessage\x18\x03 \x01(\tR\ferrorMessage\x12\"\n" +
 	"\fretryBackOff\x18\x04 \x01(\x03R\fretryBackOff\x12\x1c\n" +
-	"\tvariables\x18\x05 \x01(\tR\tvariables\"\x11\n" +
-	"\x0fFailJobResponse\"\x8b\x01\n" +
+	"\tvariables\x18\x05 \x01(\tR\tvariables\x12)\n" +
+	"\rjobLeaseToken\x18\x06 \x01(\tH\x00R\rjobLeaseToken\x88\x01\x01B\x10\n" +
+	"\x0e_jobLeaseToken\"\x11\n" +
+	"\x0fFailJobResponse\"\xc8\x01\n" +
 	"\x11ThrowErrorRequest\x12\x16\n" +
 	"\x06jobKey\x18\x01 \x01(\x03R\x06jobKey\x12\x1c\n" +
 	"\terrorCode\x18\x02 \x01(\tR\terrorCode\x12\"\n" +
 	"\ferrorMessage\x18\x03 \x01(\tR\ferrorMessage\x12\x1c\n" +
-	"\tvariables\x18\x04 \x01(\tR\tvariables\"\x14\n" +
-	"\x12ThrowErrorResponse\"\xcb\x01\n" +
+	"\tvariables\x18\x04 \x01(\tR\tvariables\x12)\n" +
+	"\rjobLeaseToken\x18\x05 \x01(\tH\x00R\rjobLeaseToken\x88\x01\x01B\x10\n" +
+	"\x0e_jobLeaseToken\"\x14\n" +
+	"\x12ThrowErrorResponse\"\xff\x01\n" +
 	"\x15PublishMessageRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12&\n" +
 	"\x0ecorrelationKey\x18\x02 \x01(\tR\x0ecorrelationKey\x12\x1e\n" +
@@ -5438,7 +5782,11 @@ const file_gateway_proto_rawDesc = "" +
 	"timeToLive\x12\x1c\n" +
 	"\tmessageId\x18\x04 \x01(\tR\tmessageId\x12\x1c\n" +
 	"\tvariables\x18\x05 \x01(\tR\tvariables\x12\x1a\n" +
-	"\btenantId\x18\x06 \x01(\tR\btenantId\"F\n" +
+	"\btenantId\x18\x06 \x01(\tR\btenantId\x12#\n" +
+	"\n" +
+	"businessId\x18\a \x01(\tH\x00R\n" +
+	"businessId\x88\x01\x01B\r\n" +
+	"\v_businessId\"F\n" +
 	"\x16PublishMessageResponse\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\x03R\x03key\x12\x1a\n" +
 	"\btenantId\x18\x02 \x01(\tR\btenantId\"\x86\x01\n" +
@@ -5454,7 +5802,7 @@ const file_gateway_proto_rawDesc = "" +
 	"\x0fpartitionsCount\x18\x03 \x01(\x05R\x0fpartitionsCount\x12,\n" +
 	"\x11replicationFactor\x18\x04 \x01(\x05R\x11replicationFactor\x12&\n" +
 	"\x0egatewayVersion\x18\x05 \x01(\tR\x0egatewayVersion\x12\x1c\n" +
-	"\tclusterId\x18\x06 \x01(\tR\tclusterId\"\xa3\x01\n" +
+	"\tclusterId\x18\x06 \x01(\tR\tclusterId\"\xd3\x01\n" +
 	"\n" +
 	"BrokerInfo\x12\x16\n" +
 	"\x06nodeId\x18\x01 \x01(\x05R\x06nodeId\x12\x12\n" +
@@ -5463,7 +5811,9 @@ const file_gateway_proto_rawDesc = "" +
 	"\n" +
 	"partitions\x18\x04 \x03(\v2\x1b.gateway_protocol.PartitionR\n" +
 	"partitions\x12\x18\n" +
-	"\aversion\x18\x05 \x01(\tR\aversion\"\xbb\x02\n" +
+	"\aversion\x18\x05 \x01(\tR\aversion\x12\x1a\n" +
+	"\bbrokerId\x18\x06 \x01(\tR\bbrokerId\x12\x12\n" +
+	"\x04zone\x18\a \x01(\tR\x04zone\"\xbb\x02\n" +
 	"\tPartition\x12 \n" +
 	"\vpartitionId\x18\x01 \x01(\x05R\vpartitionId\x12C\n" +
 	"\x04role\x18\x02 \x01(\x0e2/.gateway_protocol.Partition.PartitionBrokerRoleR\x04role\x12I\n" +
@@ -5476,18 +5826,22 @@ const file_gateway_proto_rawDesc = "" +
 	"\x15PartitionBrokerHealth\x12\v\n" +
 	"\aHEALTHY\x10\x00\x12\r\n" +
 	"\tUNHEALTHY\x10\x01\x12\b\n" +
-	"\x04DEAD\x10\x02\"\x97\x01\n" +
+	"\x04DEAD\x10\x02\"\xd4\x01\n" +
 	"\x17UpdateJobRetriesRequest\x12\x16\n" +
 	"\x06jobKey\x18\x01 \x01(\x03R\x06jobKey\x12\x18\n" +
 	"\aretries\x18\x02 \x01(\x05R\aretries\x123\n" +
-	"\x12operationReference\x18\x03 \x01(\x04H\x00R\x12operationReference\x88\x01\x01B\x15\n" +
-	"\x13_operationReference\"\x1a\n" +
-	"\x18UpdateJobRetriesResponse\"\x97\x01\n" +
+	"\x12operationReference\x18\x03 \x01(\x04H\x00R\x12operationReference\x88\x01\x01\x12)\n" +
+	"\rjobLeaseToken\x18\x04 \x01(\tH\x01R\rjobLeaseToken\x88\x01\x01B\x15\n" +
+	"\x13_operationReferenceB\x10\n" +
+	"\x0e_jobLeaseToken\"\x1a\n" +
+	"\x18UpdateJobRetriesResponse\"\xd4\x01\n" +
 	"\x17UpdateJobTimeoutRequest\x12\x16\n" +
 	"\x06jobKey\x18\x01 \x01(\x03R\x06jobKey\x12\x18\n" +
 	"\atimeout\x18\x02 \x01(\x03R\atimeout\x123\n" +
-	"\x12operationReference\x18\x03 \x01(\x04H\x00R\x12operationReference\x88\x01\x01B\x15\n" +
-	"\x13_operationReference\"\x1a\n" +
+	"\x12operationReference\x18\x03 \x01(\x04H\x00R\x12operationReference\x88\x01\x01\x12)\n" +
+	"\rjobLeaseToken\x18\x04 \x01(\tH\x01R\rjobLeaseToken\x88\x01\x01B\x15\n" +
+	"\x13_operationReferenceB\x10\n" +
+	"\x0e_jobLeaseToken\"\x1a\n" +
 	"\x18UpdateJobTimeoutResponse\"\xc5\x01\n" +
 	"\x13SetVariablesRequest\x12.\n" +
 	"\x12elementInstanceKey\x18\x01 \x01(\x03R\x12elementInstanceKey\x12\x1c\n" +
@@ -5543,10 +5897,10 @@ const file_gateway_proto_rawDesc = "" +
 	"\x0e_deleteHistory\"\x91\x01\n" +
 	"\x16DeleteResourceResponse\x12 \n" +
 	"\vresourceKey\x18\x01 \x01(\tR\vresourceKey\x12U\n" +
-	"\x0ebatchOperation\x18\x02 \x01(\v2-.gateway_protocol.BatchOperationCreatedResultR\x0ebatchOperation\"\xeb\x03\n" +
+	"\x0ebatchOperation\x18\x02 \x01(\v2-.gateway_protocol.BatchOperationCreatedResultR\x0ebatchOperation\"\xfb\x03\n" +
 	"\x1bBatchOperationCreatedResult\x12,\n" +
 	"\x11batchOperationKey\x18\x01 \x01(\tR\x11batchOperationKey\x12t\n" +
-	"\x12batchOperationType\x18\x02 \x01(\x0e2D.gateway_protocol.BatchOperationCreatedResult.BatchOperationTypeEnumR\x12batchOperationType\"\xa7\x02\n" +
+	"\x12batchOperationType\x18\x02 \x01(\x0e2D.gateway_protocol.BatchOperationCreatedResult.BatchOperationTypeEnumR\x12batchOperationType\"\xb7\x02\n" +
 	"\x16BatchOperationTypeEnum\x12\x10\n" +
 	"\fADD_VARIABLE\x10\x00\x12\x1b\n" +
 	"\x17CANCEL_PROCESS_INSTANCE\x10\x01\x12\x1e\n" +
@@ -5557,7 +5911,10 @@ const file_gateway_proto_rawDesc = "" +
 	"\x17MODIFY_PROCESS_INSTANCE\x10\x06\x12\x14\n" +
 	"\x10RESOLVE_INCIDENT\x10\a\x12\x13\n" +
 	"\x0fUPDATE_VARIABLE\x10\b\x12\x1c\n" +
-	"\x18DELETE_DECISION_INSTANCE\x10\t\"r\n" +
+	"\x18DELETE_DECISION_INSTANCE\x10\t\x12\x0e\n" +
+	"\n" +
+	"UPDATE_JOB\x10\n" +
+	"\"r\n" +
 	"\x16BroadcastSignalRequest\x12\x1e\n" +
 	"\n" +
 	"signalName\x18\x01 \x01(\tR\n" +
@@ -5578,10 +5935,25 @@ const file_gateway_proto_rawDesc = "" +
 	"\x1bEvaluateConditionalResponse\x12V\n" +
 	"\x10processInstances\x18\x01 \x03(\v2*.gateway_protocol.ProcessInstanceReferenceR\x10processInstances\x12:\n" +
 	"\x18conditionalEvaluationKey\x18\x02 \x01(\x03R\x18conditionalEvaluationKey\x12\x1a\n" +
-	"\btenantId\x18\x03 \x01(\tR\btenantId**\n" +
+	"\btenantId\x18\x03 \x01(\tR\btenantId\"\xe9\x01\n" +
+	"\x18UpdateJobPriorityRequest\x12\x16\n" +
+	"\x06jobKey\x18\x01 \x01(\x03R\x06jobKey\x12\x1f\n" +
+	"\bpriority\x18\x02 \x01(\x05H\x00R\bpriority\x88\x01\x01\x123\n" +
+	"\x12operationReference\x18\x03 \x01(\x04H\x01R\x12operationReference\x88\x01\x01\x12)\n" +
+	"\rjobLeaseToken\x18\x04 \x01(\tH\x02R\rjobLeaseToken\x88\x01\x01B\v\n" +
+	"\t_priorityB\x15\n" +
+	"\x13_operationReferenceB\x10\n" +
+	"\x0e_jobLeaseToken\"\x1b\n" +
+	"\x19UpdateJobPriorityResponse\"x\n" +
+	"&AssignProcessInstanceBusinessIdRequest\x12.\n" +
+	"\x12processInstanceKey\x18\x01 \x01(\x03R\x12processInstanceKey\x12\x1e\n" +
+	"\n" +
+	"businessId\x18\x02 \x01(\tR\n" +
+	"businessId\")\n" +
+	"'AssignProcessInstanceBusinessIdResponse**\n" +
 	"\fTenantFilter\x12\f\n" +
 	"\bPROVIDED\x10\x00\x12\f\n" +
-	"\bASSIGNED\x10\x012\xa2\x12\n" +
+	"\bASSIGNED\x10\x012\xa9\x14\n" +
 	"\aGateway\x12_\n" +
 	"\fActivateJobs\x12%.gateway_protocol.ActivateJobsRequest\x1a&.gateway_protocol.ActivateJobsResponse0\x01\x12e\n" +
 	"\x13StreamActivatedJobs\x12,.gateway_protocol.StreamActivatedJobsRequest\x1a\x1e.gateway_protocol.ActivatedJob0\x01\x12x\n" +
@@ -5605,7 +5977,9 @@ const file_gateway_proto_rawDesc = "" +
 	"\x10UpdateJobTimeout\x12).gateway_protocol.UpdateJobTimeoutRequest\x1a*.gateway_protocol.UpdateJobTimeoutResponse\x12c\n" +
 	"\x0eDeleteResource\x12'.gateway_protocol.DeleteResourceRequest\x1a(.gateway_protocol.DeleteResourceResponse\x12f\n" +
 	"\x0fBroadcastSignal\x12(.gateway_protocol.BroadcastSignalRequest\x1a).gateway_protocol.BroadcastSignalResponse\x12r\n" +
-	"\x13EvaluateConditional\x12,.gateway_protocol.EvaluateConditionalRequest\x1a-.gateway_protocol.EvaluateConditionalResponseB:Z8github.com/tutti-io/tutti/internal/gateway/grpc/protocolb\x06proto3"
+	"\x13EvaluateConditional\x12,.gateway_protocol.EvaluateConditionalRequest\x1a-.gateway_protocol.EvaluateConditionalResponse\x12l\n" +
+	"\x11UpdateJobPriority\x12*.gateway_protocol.UpdateJobPriorityRequest\x1a+.gateway_protocol.UpdateJobPriorityResponse\x12\x96\x01\n" +
+	"\x1fAssignProcessInstanceBusinessId\x128.gateway_protocol.AssignProcessInstanceBusinessIdRequest\x1a9.gateway_protocol.AssignProcessInstanceBusinessIdResponseB:Z8github.com/tutti-io/tutti/internal/gateway/grpc/protocolb\x06proto3"
 
 var (
 	file_gateway_proto_rawDescOnce sync.Once
@@ -5620,7 +5994,7 @@ func file_gateway_proto_rawDescGZIP() []byte {
 }
 
 var file_gateway_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_gateway_proto_msgTypes = make([]protoimpl.MessageInfo, 73)
+var file_gateway_proto_msgTypes = make([]protoimpl.MessageInfo, 77)
 var file_gateway_proto_goTypes = []any{
 	(TenantFilter)(0),                                         // 0: gateway_protocol.TenantFilter
 	(ActivatedJob_JobKind)(0),                                 // 1: gateway_protocol.ActivatedJob.JobKind
@@ -5695,12 +6069,16 @@ var file_gateway_proto_goTypes = []any{
 	(*EvaluateConditionalRequest)(nil),                        // 70: gateway_protocol.EvaluateConditionalRequest
 	(*ProcessInstanceReference)(nil),                          // 71: gateway_protocol.ProcessInstanceReference
 	(*EvaluateConditionalResponse)(nil),                       // 72: gateway_protocol.EvaluateConditionalResponse
-	(*ModifyProcessInstanceRequest_ActivateInstruction)(nil),  // 73: gateway_protocol.ModifyProcessInstanceRequest.ActivateInstruction
-	(*ModifyProcessInstanceRequest_VariableInstruction)(nil),  // 74: gateway_protocol.ModifyProcessInstanceRequest.VariableInstruction
-	(*ModifyProcessInstanceRequest_TerminateInstruction)(nil), // 75: gateway_protocol.ModifyProcessInstanceRequest.TerminateInstruction
-	(*ModifyProcessInstanceRequest_MoveInstruction)(nil),      // 76: gateway_protocol.ModifyProcessInstanceRequest.MoveInstruction
-	(*MigrateProcessInstanceRequest_MigrationPlan)(nil),       // 77: gateway_protocol.MigrateProcessInstanceRequest.MigrationPlan
-	(*MigrateProcessInstanceRequest_MappingInstruction)(nil),  // 78: gateway_protocol.MigrateProcessInstanceRequest.MappingInstruction
+	(*UpdateJobPriorityRequest)(nil),                          // 73: gateway_protocol.UpdateJobPriorityRequest
+	(*UpdateJobPriorityResponse)(nil),                         // 74: gateway_protocol.UpdateJobPriorityResponse
+	(*AssignProcessInstanceBusinessIdRequest)(nil),            // 75: gateway_protocol.AssignProcessInstanceBusinessIdRequest
+	(*AssignProcessInstanceBusinessIdResponse)(nil),           // 76: gateway_protocol.AssignProcessInstanceBusinessIdResponse
+	(*ModifyProcessInstanceRequest_ActivateInstruction)(nil),  // 77: gateway_protocol.ModifyProcessInstanceRequest.ActivateInstruction
+	(*ModifyProcessInstanceRequest_VariableInstruction)(nil),  // 78: gateway_protocol.ModifyProcessInstanceRequest.VariableInstruction
+	(*ModifyProcessInstanceRequest_TerminateInstruction)(nil), // 79: gateway_protocol.ModifyProcessInstanceRequest.TerminateInstruction
+	(*ModifyProcessInstanceRequest_MoveInstruction)(nil),      // 80: gateway_protocol.ModifyProcessInstanceRequest.MoveInstruction
+	(*MigrateProcessInstanceRequest_MigrationPlan)(nil),       // 81: gateway_protocol.MigrateProcessInstanceRequest.MigrationPlan
+	(*MigrateProcessInstanceRequest_MappingInstruction)(nil),  // 82: gateway_protocol.MigrateProcessInstanceRequest.MappingInstruction
 }
 var file_gateway_proto_depIdxs = []int32{
 	0,  // 0: gateway_protocol.StreamActivatedJobsRequest.tenantFilter:type_name -> gateway_protocol.TenantFilter
@@ -5734,16 +6112,16 @@ var file_gateway_proto_depIdxs = []int32{
 	54, // 28: gateway_protocol.BrokerInfo.partitions:type_name -> gateway_protocol.Partition
 	3,  // 29: gateway_protocol.Partition.role:type_name -> gateway_protocol.Partition.PartitionBrokerRole
 	4,  // 30: gateway_protocol.Partition.health:type_name -> gateway_protocol.Partition.PartitionBrokerHealth
-	73, // 31: gateway_protocol.ModifyProcessInstanceRequest.activateInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.ActivateInstruction
-	75, // 32: gateway_protocol.ModifyProcessInstanceRequest.terminateInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.TerminateInstruction
-	76, // 33: gateway_protocol.ModifyProcessInstanceRequest.moveInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.MoveInstruction
-	77, // 34: gateway_protocol.MigrateProcessInstanceRequest.migrationPlan:type_name -> gateway_protocol.MigrateProcessInstanceRequest.MigrationPlan
+	77, // 31: gateway_protocol.ModifyProcessInstanceRequest.activateInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.ActivateInstruction
+	79, // 32: gateway_protocol.ModifyProcessInstanceRequest.terminateInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.TerminateInstruction
+	80, // 33: gateway_protocol.ModifyProcessInstanceRequest.moveInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.MoveInstruction
+	81, // 34: gateway_protocol.MigrateProcessInstanceRequest.migrationPlan:type_name -> gateway_protocol.MigrateProcessInstanceRequest.MigrationPlan
 	67, // 35: gateway_protocol.DeleteResourceResponse.batchOperation:type_name -> gateway_protocol.BatchOperationCreatedResult
 	5,  // 36: gateway_protocol.BatchOperationCreatedResult.batchOperationType:type_name -> gateway_protocol.BatchOperationCreatedResult.BatchOperationTypeEnum
 	71, // 37: gateway_protocol.EvaluateConditionalResponse.processInstances:type_name -> gateway_protocol.ProcessInstanceReference
-	74, // 38: gateway_protocol.ModifyProcessInstanceRequest.ActivateInstruction.variableInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.VariableInstruction
-	74, // 39: gateway_protocol.ModifyProcessInstanceRequest.MoveInstruction.variableInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.VariableInstruction
-	78, // 40: gateway_protocol.MigrateProcessInstanceRequest.MigrationPlan.mappingInstructions:type_name -> gateway_protocol.MigrateProcessInstanceRequest.MappingInstruction
+	78, // 38: gateway_protocol.ModifyProcessInstanceRequest.ActivateInstruction.variableInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.VariableInstruction
+	78, // 39: gateway_protocol.ModifyProcessInstanceRequest.MoveInstruction.variableInstructions:type_name -> gateway_protocol.ModifyProcessInstanceRequest.VariableInstruction
+	82, // 40: gateway_protocol.MigrateProcessInstanceRequest.MigrationPlan.mappingInstructions:type_name -> gateway_protocol.MigrateProcessInstanceRequest.MappingInstruction
 	7,  // 41: gateway_protocol.Gateway.ActivateJobs:input_type -> gateway_protocol.ActivateJobsRequest
 	6,  // 42: gateway_protocol.Gateway.StreamActivatedJobs:input_type -> gateway_protocol.StreamActivatedJobsRequest
 	11, // 43: gateway_protocol.Gateway.CancelProcessInstance:input_type -> gateway_protocol.CancelProcessInstanceRequest
@@ -5766,30 +6144,34 @@ var file_gateway_proto_depIdxs = []int32{
 	65, // 60: gateway_protocol.Gateway.DeleteResource:input_type -> gateway_protocol.DeleteResourceRequest
 	68, // 61: gateway_protocol.Gateway.BroadcastSignal:input_type -> gateway_protocol.BroadcastSignalRequest
 	70, // 62: gateway_protocol.Gateway.EvaluateConditional:input_type -> gateway_protocol.EvaluateConditionalRequest
-	8,  // 63: gateway_protocol.Gateway.ActivateJobs:output_type -> gateway_protocol.ActivateJobsResponse
-	9,  // 64: gateway_protocol.Gateway.StreamActivatedJobs:output_type -> gateway_protocol.ActivatedJob
-	12, // 65: gateway_protocol.Gateway.CancelProcessInstance:output_type -> gateway_protocol.CancelProcessInstanceResponse
-	18, // 66: gateway_protocol.Gateway.CompleteJob:output_type -> gateway_protocol.CompleteJobResponse
-	23, // 67: gateway_protocol.Gateway.CreateProcessInstance:output_type -> gateway_protocol.CreateProcessInstanceResponse
-	25, // 68: gateway_protocol.Gateway.CreateProcessInstanceWithResult:output_type -> gateway_protocol.CreateProcessInstanceWithResultResponse
-	27, // 69: gateway_protocol.Gateway.EvaluateDecision:output_type -> gateway_protocol.EvaluateDecisionResponse
-	34, // 70: gateway_protocol.Gateway.DeployProcess:output_type -> gateway_protocol.DeployProcessResponse
-	37, // 71: gateway_protocol.Gateway.DeployResource:output_type -> gateway_protocol.DeployResourceResponse
-	44, // 72: gateway_protocol.Gateway.FailJob:output_type -> gateway_protocol.FailJobResponse
-	46, // 73: gateway_protocol.Gateway.ThrowError:output_type -> gateway_protocol.ThrowErrorResponse
-	48, // 74: gateway_protocol.Gateway.PublishMessage:output_type -> gateway_protocol.PublishMessageResponse
-	50, // 75: gateway_protocol.Gateway.ResolveIncident:output_type -> gateway_protocol.ResolveIncidentResponse
-	60, // 76: gateway_protocol.Gateway.SetVariables:output_type -> gateway_protocol.SetVariablesResponse
-	52, // 77: gateway_protocol.Gateway.Topology:output_type -> gateway_protocol.TopologyResponse
-	56, // 78: gateway_protocol.Gateway.UpdateJobRetries:output_type -> gateway_protocol.UpdateJobRetriesResponse
-	62, // 79: gateway_protocol.Gateway.ModifyProcessInstance:output_type -> gateway_protocol.ModifyProcessInstanceResponse
-	64, // 80: gateway_protocol.Gateway.MigrateProcessInstance:output_type -> gateway_protocol.MigrateProcessInstanceResponse
-	58, // 81: gateway_protocol.Gateway.UpdateJobTimeout:output_type -> gateway_protocol.UpdateJobTimeoutResponse
-	66, // 82: gateway_protocol.Gateway.DeleteResource:output_type -> gateway_protocol.DeleteResourceResponse
-	69, // 83: gateway_protocol.Gateway.BroadcastSignal:output_type -> gateway_protocol.BroadcastSignalResponse
-	72, // 84: gateway_protocol.Gateway.EvaluateConditional:output_type -> gateway_protocol.EvaluateConditionalResponse
-	63, // [63:85] is the sub-list for method output_type
-	41, // [41:63] is the sub-list for method input_type
+	73, // 63: gateway_protocol.Gateway.UpdateJobPriority:input_type -> gateway_protocol.UpdateJobPriorityRequest
+	75, // 64: gateway_protocol.Gateway.AssignProcessInstanceBusinessId:input_type -> gateway_protocol.AssignProcessInstanceBusinessIdRequest
+	8,  // 65: gateway_protocol.Gateway.ActivateJobs:output_type -> gateway_protocol.ActivateJobsResponse
+	9,  // 66: gateway_protocol.Gateway.StreamActivatedJobs:output_type -> gateway_protocol.ActivatedJob
+	12, // 67: gateway_protocol.Gateway.CancelProcessInstance:output_type -> gateway_protocol.CancelProcessInstanceResponse
+	18, // 68: gateway_protocol.Gateway.CompleteJob:output_type -> gateway_protocol.CompleteJobResponse
+	23, // 69: gateway_protocol.Gateway.CreateProcessInstance:output_type -> gateway_protocol.CreateProcessInstanceResponse
+	25, // 70: gateway_protocol.Gateway.CreateProcessInstanceWithResult:output_type -> gateway_protocol.CreateProcessInstanceWithResultResponse
+	27, // 71: gateway_protocol.Gateway.EvaluateDecision:output_type -> gateway_protocol.EvaluateDecisionResponse
+	34, // 72: gateway_protocol.Gateway.DeployProcess:output_type -> gateway_protocol.DeployProcessResponse
+	37, // 73: gateway_protocol.Gateway.DeployResource:output_type -> gateway_protocol.DeployResourceResponse
+	44, // 74: gateway_protocol.Gateway.FailJob:output_type -> gateway_protocol.FailJobResponse
+	46, // 75: gateway_protocol.Gateway.ThrowError:output_type -> gateway_protocol.ThrowErrorResponse
+	48, // 76: gateway_protocol.Gateway.PublishMessage:output_type -> gateway_protocol.PublishMessageResponse
+	50, // 77: gateway_protocol.Gateway.ResolveIncident:output_type -> gateway_protocol.ResolveIncidentResponse
+	60, // 78: gateway_protocol.Gateway.SetVariables:output_type -> gateway_protocol.SetVariablesResponse
+	52, // 79: gateway_protocol.Gateway.Topology:output_type -> gateway_protocol.TopologyResponse
+	56, // 80: gateway_protocol.Gateway.UpdateJobRetries:output_type -> gateway_protocol.UpdateJobRetriesResponse
+	62, // 81: gateway_protocol.Gateway.ModifyProcessInstance:output_type -> gateway_protocol.ModifyProcessInstanceResponse
+	64, // 82: gateway_protocol.Gateway.MigrateProcessInstance:output_type -> gateway_protocol.MigrateProcessInstanceResponse
+	58, // 83: gateway_protocol.Gateway.UpdateJobTimeout:output_type -> gateway_protocol.UpdateJobTimeoutResponse
+	66, // 84: gateway_protocol.Gateway.DeleteResource:output_type -> gateway_protocol.DeleteResourceResponse
+	69, // 85: gateway_protocol.Gateway.BroadcastSignal:output_type -> gateway_protocol.BroadcastSignalResponse
+	72, // 86: gateway_protocol.Gateway.EvaluateConditional:output_type -> gateway_protocol.EvaluateConditionalResponse
+	74, // 87: gateway_protocol.Gateway.UpdateJobPriority:output_type -> gateway_protocol.UpdateJobPriorityResponse
+	76, // 88: gateway_protocol.Gateway.AssignProcessInstanceBusinessId:output_type -> gateway_protocol.AssignProcessInstanceBusinessIdResponse
+	65, // [65:89] is the sub-list for method output_type
+	41, // [41:65] is the sub-list for method input_type
 	41, // [41:41] is the sub-list for extension type_name
 	41, // [41:41] is the sub-list for extension extendee
 	0,  // [0:41] is the sub-list for field type_name
@@ -5818,6 +6200,9 @@ func file_gateway_proto_init() {
 		(*Deployment_DecisionRequirements)(nil),
 		(*Deployment_Form)(nil),
 	}
+	file_gateway_proto_msgTypes[37].OneofWrappers = []any{}
+	file_gateway_proto_msgTypes[39].OneofWrappers = []any{}
+	file_gateway_proto_msgTypes[41].OneofWrappers = []any{}
 	file_gateway_proto_msgTypes[43].OneofWrappers = []any{}
 	file_gateway_proto_msgTypes[49].OneofWrappers = []any{}
 	file_gateway_proto_msgTypes[51].OneofWrappers = []any{}
@@ -5826,13 +6211,14 @@ func file_gateway_proto_init() {
 	file_gateway_proto_msgTypes[57].OneofWrappers = []any{}
 	file_gateway_proto_msgTypes[59].OneofWrappers = []any{}
 	file_gateway_proto_msgTypes[64].OneofWrappers = []any{}
+	file_gateway_proto_msgTypes[67].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_gateway_proto_rawDesc), len(file_gateway_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   73,
+			NumMessages:   77,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

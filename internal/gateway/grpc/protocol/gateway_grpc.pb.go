@@ -1,4 +1,4 @@
-// The gRPC API of Camunda 8.9. Fields mean the same as their namesakes in the REST API.
+// The gRPC API of Camunda 8.10. Fields mean the same as their namesakes in the REST API.
 // JSON documents are strings, keys are integers, and times are milliseconds.
 //
 // make generate regenerates the Go code.
@@ -46,6 +46,8 @@ const (
 	Gateway_DeleteResource_FullMethodName                  = "/gateway_protocol.Gateway/DeleteResource"
 	Gateway_BroadcastSignal_FullMethodName                 = "/gateway_protocol.Gateway/BroadcastSignal"
 	Gateway_EvaluateConditional_FullMethodName             = "/gateway_protocol.Gateway/EvaluateConditional"
+	Gateway_UpdateJobPriority_FullMethodName               = "/gateway_protocol.Gateway/UpdateJobPriority"
+	Gateway_AssignProcessInstanceBusinessId_FullMethodName = "/gateway_protocol.Gateway/AssignProcessInstanceBusinessId"
 )
 
 // GatewayClient is the client API for Gateway service.
@@ -74,6 +76,8 @@ type GatewayClient interface {
 	DeleteResource(ctx context.Context, in *DeleteResourceRequest, opts ...grpc.CallOption) (*DeleteResourceResponse, error)
 	BroadcastSignal(ctx context.Context, in *BroadcastSignalRequest, opts ...grpc.CallOption) (*BroadcastSignalResponse, error)
 	EvaluateConditional(ctx context.Context, in *EvaluateConditionalRequest, opts ...grpc.CallOption) (*EvaluateConditionalResponse, error)
+	UpdateJobPriority(ctx context.Context, in *UpdateJobPriorityRequest, opts ...grpc.CallOption) (*UpdateJobPriorityResponse, error)
+	AssignProcessInstanceBusinessId(ctx context.Context, in *AssignProcessInstanceBusinessIdRequest, opts ...grpc.CallOption) (*AssignProcessInstanceBusinessIdResponse, error)
 }
 
 type gatewayClient struct {
@@ -322,6 +326,26 @@ func (c *gatewayClient) EvaluateConditional(ctx context.Context, in *EvaluateCon
 	return out, nil
 }
 
+func (c *gatewayClient) UpdateJobPriority(ctx context.Context, in *UpdateJobPriorityRequest, opts ...grpc.CallOption) (*UpdateJobPriorityResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(UpdateJobPriorityResponse)
+	err := c.cc.Invoke(ctx, Gateway_UpdateJobPriority_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *gatewayClient) AssignProcessInstanceBusinessId(ctx context.Context, in *AssignProcessInstanceBusinessIdRequest, opts ...grpc.CallOption) (*AssignProcessInstanceBusinessIdResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AssignProcessInstanceBusinessIdResponse)
+	err := c.cc.Invoke(ctx, Gateway_AssignProcessInstanceBusinessId_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // GatewayServer is the server API for Gateway service.
 // All implementations must embed UnimplementedGatewayServer
 // for forward compatibility.
@@ -348,6 +372,8 @@ type GatewayServer interface {
 	DeleteResource(context.Context, *DeleteResourceRequest) (*DeleteResourceResponse, error)
 	BroadcastSignal(context.Context, *BroadcastSignalRequest) (*BroadcastSignalResponse, error)
 	EvaluateConditional(context.Context, *EvaluateConditionalRequest) (*EvaluateConditionalResponse, error)
+	UpdateJobPriority(context.Context, *UpdateJobPriorityRequest) (*UpdateJobPriorityResponse, error)
+	AssignProcessInstanceBusinessId(context.Context, *AssignProcessInstanceBusinessIdRequest) (*AssignProcessInstanceBusinessIdResponse, error)
 	mustEmbedUnimplementedGatewayServer()
 }
 
@@ -423,6 +449,12 @@ func (UnimplementedGatewayServer) BroadcastSignal(context.Context, *BroadcastSig
 }
 func (UnimplementedGatewayServer) EvaluateConditional(context.Context, *EvaluateConditionalRequest) (*EvaluateConditionalResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method EvaluateConditional not implemented")
+}
+func (UnimplementedGatewayServer) UpdateJobPriority(context.Context, *UpdateJobPriorityRequest) (*UpdateJobPriorityResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method UpdateJobPriority not implemented")
+}
+func (UnimplementedGatewayServer) AssignProcessInstanceBusinessId(context.Context, *AssignProcessInstanceBusinessIdRequest) (*AssignProcessInstanceBusinessIdResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method AssignProcessInstanceBusinessId not implemented")
 }
 func (UnimplementedGatewayServer) mustEmbedUnimplementedGatewayServer() {}
 func (UnimplementedGatewayServer) testEmbeddedByValue()                 {}
@@ -827,6 +859,42 @@ func _Gateway_EvaluateConditional_Handler(srv interface{}, ctx context.Context, 
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Gateway_UpdateJobPriority_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(UpdateJobPriorityRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(GatewayServer).UpdateJobPriority(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Gateway_UpdateJobPriority_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(GatewayServer).UpdateJobPriority(ctx, req.(*UpdateJobPriorityRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Gateway_AssignProcessInstanceBusinessId_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(AssignProcessInstanceBusinessIdRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(GatewayServer).AssignProcessInstanceBusinessId(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Gateway_AssignProcessInstanceBusinessId_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(GatewayServer).AssignProcessInstanceBusinessId(ctx, req.(*AssignProcessInstanceBusinessIdRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // Gateway_ServiceDesc is the grpc.ServiceDesc for Gateway service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -913,6 +981,14 @@ var Gateway_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "EvaluateConditional",
 			Handler:    _Gateway_EvaluateConditional_Handler,
+		},
+		{
+			MethodName: "UpdateJobPriority",
+			Handler:    _Gateway_UpdateJobPriority_Handler,
+		},
+		{
+			MethodName: "AssignProcessInstanceBusinessId",
+			Handler:    _Gateway_AssignProcessInstanceBusinessId_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{

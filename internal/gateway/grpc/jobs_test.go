@@ -1,0 +1,56 @@
+package grpc_test
+
+import (
+	"context"
+	"testing"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/tutti-io/tutti"
+	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
+)
+
+func TestPriorityLeaseAndBusinessID(t *testing.T) {
+	s := open(t, tutti.Options{})
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s.deploy("picking.bpmn", "plain.bpmn")
+	must[*protocol.CreateProcessInstanceResponse](t)(s.CreateProcessInstance(ctx,
+		&protocol.CreateProcessInstanceRequest{BpmnProcessId: "picking", BusinessId: proto.String("A")}))
+	poll := must[grpc.ServerStreamingClient[protocol.ActivateJobsResponse]](t)(s.ActivateJobs(ctx,
+		&protocol.ActivateJobsRequest{Type: "take", Timeout: 60_000, MaxJobsToActivate: 1, WithLease: true}))
+	first := must[*protocol.ActivateJobsResponse](t)(poll.Recv()).Jobs[0]
+	key, stale := first.Key, first.JobLeaseToken
+
+	_, err := s.UpdateJobPriority(ctx, &protocol.UpdateJobPriorityRequest{JobKey: key})
+	expectStatus(t, err, codes.InvalidArgument, "priority")
+	must[*protocol.UpdateJobPriorityResponse](t)(s.UpdateJobPriority(ctx,
+		&protocol.UpdateJobPriorityRequest{JobKey: key, Priority: proto.Int32(8)}))
+	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ctx,
+		&protocol.StreamActivatedJobsRequest{Type: "take", Timeout: 60_000, WithLease: true}))
+	must[*protocol.FailJobResponse](t)(s.FailJob(ctx, &protocol.FailJobRequest{JobKey: key, Retries: 1, JobLeaseToken: stale}))
+	j := must[*protocol.ActivatedJob](t)(stream.Recv())
+	if j.Priority != 8 || j.BusinessId != "A" || j.PhysicalTenantId != "default" {
+		t.Errorf("the job is %v", j)
+	}
+	expectStale := func(_ any, err error) { t.Helper(); expectStatus(t, err, codes.FailedPrecondition, "activated again") }
+	expectStale(s.ThrowError(ctx, &protocol.ThrowErrorRequest{JobKey: key, ErrorCode: "x", JobLeaseToken: stale}))
+	expectStale(s.UpdateJobRetries(ctx, &protocol.UpdateJobRetriesRequest{JobKey: key, Retries: 1, JobLeaseToken: stale}))
+	expectStale(s.UpdateJobTimeout(ctx, &protocol.UpdateJobTimeoutRequest{JobKey: key, Timeout: 1, JobLeaseToken: stale}))
+	expectStale(s.UpdateJobPriority(ctx, &protocol.UpdateJobPriorityRequest{JobKey: key, Priority: proto.Int32(0), JobLeaseToken: stale}))
+	_, err = s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: key, JobLeaseToken: j.JobLeaseToken, BusinessId: proto.String("B")})
+	expectStatus(t, err, codes.FailedPrecondition, "business id 'A'")
+
+	assignment := &protocol.AssignProcessInstanceBusinessIdRequest{ProcessInstanceKey: s.start("plain", ""), BusinessId: "B"}
+	must[*protocol.AssignProcessInstanceBusinessIdResponse](t)(s.AssignProcessInstanceBusinessId(ctx, assignment))
+	assignment.BusinessId = "C"
+	_, err = s.AssignProcessInstanceBusinessId(ctx, assignment)
+	expectStatus(t, err, codes.FailedPrecondition, "business id 'B'")
+	_, err = s.PublishMessage(ctx, &protocol.PublishMessageRequest{Name: "m", BusinessId: proto.String("")})
+	expectStatus(t, err, codes.InvalidArgument, "businessId")
+	if b := must[*protocol.TopologyResponse](t)(s.Topology(ctx, &protocol.TopologyRequest{})).Brokers[0]; b.BrokerId != "0" {
+		t.Errorf("the broker is %v", b)
+	}
+}
