@@ -24,6 +24,7 @@ func (pb *processBuilder) readAttributes(e *Element, n *node) {
 	e.Listeners = pb.listeners(n, func(ev ListenerEvent) bool { return ev != ListenerBeforeAll || n.outer == e })
 	pb.checkListeners(e, n)
 	e.Properties = readProperties(n)
+	e.Agent = pb.agentType(e, n)
 	if e.Type == ProcessType {
 		pb.readProcessAttributes(n)
 		return

@@ -24,6 +24,7 @@ var singletonExtensions = map[string]bool{
 	"publishMessage":        true,
 	"executionListeners":    true,
 	"taskListeners":         true,
+	"agentDefinition":       true,
 	"adHoc":                 true,
 	"versionTag":            true,
 	"conditionalFilter":     true,

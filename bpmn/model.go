@@ -83,6 +83,7 @@ type Element struct {
 	Decision  *CalledDecision
 	Called    *CalledElement
 	AdHoc     *AdHoc
+	Agent     AgentType      // empty unless the element is an AI agent
 	Loop      *MultiInstance // of a multi-instance body
 	Resources []LinkedResource
 

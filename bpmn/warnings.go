@@ -9,6 +9,7 @@ import (
 // zeebeElements lists the known zeebe: elements with their attributes. An empty parent means bpmn:extensionElements.
 var zeebeElements = map[string]struct{ parent, attributes string }{
 	"adHoc":                {"", "activeElementsCollection outputCollection outputElement"},
+	"agentDefinition":      {"", "agentType"},
 	"assignmentDefinition": {"", "assignee candidateGroups candidateUsers"},
 	"calledDecision":       {"", "decisionId resultVariable bindingType versionTag"},
 	"calledElement": {"", "processId propagateAllChildVariables propagateAllParentVariables " +

@@ -98,8 +98,8 @@ func sample(kind reflect.Type) reflect.Value {
 
 func methodName(op *operation) string {
 	name := op.id
-	for _, word := range []string{"Xml", "Ids"} {
-		name = strings.ReplaceAll(name, word, map[string]string{"Xml": "XML", "Ids": "IDs"}[word])
+	for _, word := range []string{"Xml", "Id"} {
+		name = strings.ReplaceAll(name, word, map[string]string{"Xml": "XML", "Id": "ID"}[word])
 	}
 	return strings.ToUpper(name[:1]) + name[1:]
 }

@@ -57,6 +57,7 @@ type commandResponse struct {
 var responseTypes = typesByName(reflect.TypeFor[int64](), reflect.TypeFor[[]string](), reflect.TypeFor[[]byte](),
 	reflect.TypeFor[*engine.Created](), reflect.TypeFor[*deployment.Deployed](), reflect.TypeFor[*engine.Published](),
 	reflect.TypeFor[*engine.Correlated](), reflect.TypeFor[*engine.ScopeSnapshot](),
+	reflect.TypeFor[*engine.AgentReported](),
 	reflect.TypeFor[*engine.SignalBroadcast](), reflect.TypeFor[*engine.Evaluated](), reflect.TypeFor[*engine.Activated](),
 	reflect.TypeFor[*engine.IdleStatus](), reflect.TypeFor[*batchop.IncidentsResolved](),
 	reflect.TypeFor[*engine.Ticked](), reflect.TypeFor[*engine.ConditionalsEvaluated](),

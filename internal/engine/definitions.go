@@ -161,6 +161,9 @@ func (ds *Definitions) emitProcess(d *state.Definition) {
 	if ds.tx.isFirstPartition() {
 		snapshot := d.ProcessDefinition
 		ds.tx.Emit(&snapshot)
+		for _, agent := range d.Agents {
+			ds.tx.Emit(&agent)
+		}
 	}
 }
 

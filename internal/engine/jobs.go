@@ -147,6 +147,7 @@ func (js *Jobs) finish(n *Node, j *record.Job, st string) {
 	js.tx.State.DeleteJob(j.Key)
 	j.State, j.EndedAt, j.UpdatedAt, j.Activated = st, js.tx.now, js.tx.now, false
 	js.tx.Emit(j)
+	js.tx.Agents.onJobEnded(j)
 	n.Instance.Job = 0
 	js.tx.Instances.MarkDirty(n.Instance)
 }

@@ -68,6 +68,10 @@ func (rs *Records) reemitInstanceEntry(e state.Entry) {
 		rs.tx.Emit(v)
 	case *state.UserTask:
 		rs.tx.UserTasks.Emit(v)
+	case *record.AgentInstance:
+		rs.tx.Emit(v)
+	case *record.AgentHistoryItem:
+		rs.tx.Emit(v)
 	case *record.Incident:
 		rs.tx.Emit(v)
 	case *state.ProcessSub:

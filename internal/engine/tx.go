@@ -23,6 +23,7 @@ type Tx struct {
 	Jobs          Jobs
 	UserTasks     UserTasks
 	Incidents     Incidents
+	Agents        Agents
 	Globals       Globals
 	Records       Records
 	conditions    conditions
@@ -53,6 +54,7 @@ func (e *Engine) Begin(st *state.Tx, now int64) *Tx {
 	tx.Suspensions.tx = tx
 	tx.UserTasks.tx = tx
 	tx.Incidents.tx = tx
+	tx.Agents.tx = tx
 	tx.Globals.tx = tx
 	tx.conditions.tx = tx
 	tx.metrics.tx = tx

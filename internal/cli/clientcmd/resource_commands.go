@@ -96,6 +96,15 @@ accepts a single value or:
 	commandAliases = map[string][]string{"list": {"search"}}
 )
 
+// usageLine returns the name of a resource followed by its arguments: "user-task USER-TASK-KEY".
+func usageLine(r resource, arguments []string) string {
+	use := r.name
+	for _, argument := range arguments {
+		use += " " + strings.ToUpper(strings.ReplaceAll(splitCamelCase(argument), " ", "-"))
+	}
+	return use
+}
+
 func hasField(list []catalog.Field, name string) bool {
 	return slices.ContainsFunc(list, func(m catalog.Field) bool { return m.Name == name })
 }
@@ -111,10 +120,7 @@ func operationCommand(
 	var body fieldFlags
 	fields, xml := "", false
 	arguments := append(op.PathParams(), positional...)
-	use := r.name
-	for _, argument := range arguments {
-		use += " " + strings.ToUpper(strings.ReplaceAll(splitCamelCase(argument), " ", "-"))
-	}
+	use := usageLine(r, arguments)
 	idField := positionalIDField(name, r, op)
 	if idField != "" {
 		use += " [" + strings.ToUpper(strings.ReplaceAll(splitCamelCase(idField), " ", "-")) + "]"

@@ -41,6 +41,12 @@ var resources = []resource{
 		"processInstanceKey=INSTANCE evaluationDate=EVALUATED", ""},
 	{"message-subscription", []string{"ms"}, "messageSubscriptionKey=KEY messageName=MESSAGE " +
 		"correlationKey=CORRELATION processInstanceKey=INSTANCE elementId=ELEMENT messageSubscriptionState=STATE", ""},
+	{"agent-definition", nil, "agentDefinitionKey=KEY name=NAME agentType=TYPE processDefinitionId=PROCESS " +
+		"processDefinitionVersion=VERSION elementId=ELEMENT", ""},
+	{"agent-instance", nil, "agentInstanceKey=KEY status=STATUS processDefinitionId=PROCESS elementId=ELEMENT " +
+		"processInstanceKey=INSTANCE lastUpdatedDate=UPDATED", ""},
+	{"agent-instance-history", nil, "historyItemKey=KEY loopIteration=ITERATION role=ROLE commitStatus=STATUS " +
+		"content=CONTENT", ""},
 	{"batch-operation", []string{"bo"}, "batchOperationKey=KEY batchOperationType=TYPE state=STATE " +
 		"operationsTotalCount=TOTAL operationsCompletedCount=COMPLETED operationsFailedCount=FAILED", ""},
 	{"audit-log", []string{"al"}, "auditLogKey=KEY timestamp=TIME actorId=ACTOR operationType=OPERATION " +

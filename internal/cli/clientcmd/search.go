@@ -27,7 +27,8 @@ func listCommand(r resource, op *catalog.Operation) commandSpec {
 	var fields, sortBy, span, dateField string
 	var ascending, descending bool
 	return commandSpec{
-		use: r.name, short: op.Summary, aliases: r.commandAliases(), args: cobra.NoArgs, printsKeys: true,
+		use: usageLine(r, op.PathParams()), short: op.Summary, aliases: r.commandAliases(),
+		args: cobra.ExactArgs(len(op.PathParams())), printsKeys: true,
 		flags: func(f *pflag.FlagSet) {
 			listFlags.flags(f, "")
 			f.StringVar(&fields, "fields", "", "comma-separated fields to show")
@@ -40,7 +41,7 @@ func listCommand(r resource, op *catalog.Operation) commandSpec {
 			}
 			filters.declare(f, op.Filter, r.keyField())
 		},
-		run: func(ctx context.Context, s *session, _ []string) error {
+		run: func(ctx context.Context, s *session, args []string) error {
 			if span != "" {
 				if times := timeFieldNames(op.Filter); !slices.Contains(times, dateField) {
 					return usageErrorf("expected one of %s in --date-field, found %q", strings.Join(times, ", "), dateField)
@@ -65,7 +66,9 @@ func listCommand(r resource, op *catalog.Operation) commandSpec {
 				body["sort"] = []any{map[string]string{"field": camelCase(sortBy), "order": order}}
 			}
 			none := "No " + plural(strings.ReplaceAll(r.name, "-", " ")) + "."
-			found := searchAll(ctx, s, op, body, listFlags.maxResults(s))
+			scoped := *op
+			scoped.Path = q.path
+			found := searchAll(ctx, s, &scoped, body, listFlags.maxResults(s))
 			return printResults(s, listFlags, none, found, func(items []json.RawMessage) error {
 				return s.printResourceTable(items, r, fields)
 			})

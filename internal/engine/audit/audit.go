@@ -31,6 +31,7 @@ RESUME BATCH: resumeBatchOperation
 CANCEL BATCH: cancelBatchOperation
 CREATE RESOURCE: createDeployment
 DELETE RESOURCE: deleteResource
+UPDATE JOB: createAgentInstance updateAgentInstance
 EVALUATE DECISION: evaluateDecision
 DELETE DECISION: deleteDecisionInstance
 ASSIGN USER_TASK: assignUserTask

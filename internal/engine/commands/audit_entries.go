@@ -36,6 +36,10 @@ func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
 		if j := tx.State.Job(c.Key); j != nil {
 			return businessIDEntry(tx, j.ProcessInstance, c.BusinessID)
 		}
+	case *engine.CreateAgent:
+		return agentEntry(tx, &c.AgentReport, "create agent instance")
+	case *engine.UpdateAgent:
+		return agentEntry(tx, &c.AgentReport, "update agent instance")
 	case *engine.ResolveIncident:
 		return audit.IncidentEntry(tx, c.Key)
 	case *engine.CancelInstance:
@@ -73,6 +77,15 @@ func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
 		}
 	}
 	return nil
+}
+
+// agentEntry returns the entry for a report about an agent. The API has no entity type for agents, so it names the job.
+func agentEntry(tx *engine.Tx, report *engine.AgentReport, description string) []record.Audit {
+	entries := audit.InstanceEntry(tx, report.ElementInstance)
+	if entries != nil {
+		entries[0].EntityKey, entries[0].JobKey, entries[0].Description = audit.FormatKey(report.Job), report.Job, description
+	}
+	return entries
 }
 
 func batchOperationEntry(tx *engine.Tx, key int64) []record.Audit {

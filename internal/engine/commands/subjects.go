@@ -42,6 +42,13 @@ func jobSubject(tx *engine.Tx, key int64) []identity.Subject {
 	return subjectID("")
 }
 
+func agentSubject(tx *engine.Tx, key int64) []identity.Subject {
+	if a := tx.State.Agents.Get(key); a != nil {
+		return tenantSubject(a.TenantID, a.Definition.ID)
+	}
+	return subjectID("")
+}
+
 func incidentSubject(tx *engine.Tx, key int64) []identity.Subject {
 	if i := tx.State.Incident(key); i != nil {
 		return tenantSubject(i.TenantID, i.DefinitionID)

@@ -164,6 +164,15 @@ var table = indexByType(
 	command(func(c *engine.UpdateJob) Traits { return Traits{Operation: "updateJob", Route: byKey(c.Key)} },
 		func(tx *engine.Tx, c *engine.UpdateJob) []identity.Subject { return jobSubject(tx, c.Key) }),
 
+	command(func(c *engine.CreateAgent) Traits {
+		return Traits{Operation: "createAgentInstance", Route: byKey(c.ElementInstance)}
+	}, func(tx *engine.Tx, c *engine.CreateAgent) []identity.Subject {
+		return instanceSubject(tx, c.ElementInstance)
+	}),
+	command(func(c *engine.UpdateAgent) Traits {
+		return Traits{Operation: "updateAgentInstance", Route: byKey(c.Key)}
+	}, func(tx *engine.Tx, c *engine.UpdateAgent) []identity.Subject { return agentSubject(tx, c.Key) }),
+
 	command(func(c *engine.AssignTask) Traits { return Traits{Operation: "assignUserTask", Route: byKey(c.Key)} },
 		func(tx *engine.Tx, c *engine.AssignTask) []identity.Subject {
 			return taskSubject(tx, c.Key, c.RequiredPermissions()...)

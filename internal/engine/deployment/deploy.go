@@ -96,7 +96,9 @@ func deployProcesses(tx *engine.Tx, c *Deploy, f *File, renew bool, in *Install,
 		if p.StartForm != nil && p.StartForm.ID.Static {
 			d.StartFormID = p.StartForm.ID.Source
 		}
-		tx.Definitions.CacheModel(&engine.Model{Definition: d, Process: p}, len(f.Content))
+		model := &engine.Model{Definition: d, Process: p}
+		d.Agents = tx.Agents.NewDefinitions(model)
+		tx.Definitions.CacheModel(model, len(f.Content))
 		in.Definitions = append(in.Definitions, d)
 		out.Processes = append(out.Processes, &d.ProcessDefinition)
 	}

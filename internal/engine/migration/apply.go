@@ -74,6 +74,7 @@ func (m *plan) moveProcess() {
 	p.TerminateAfter, p.Starts = after, m.starts
 	tx.Instances.PutProcess(p)
 	tx.State.AddToDefinition(m.to.Definition.Key, p.Key)
+	tx.Agents.Migrate(p, m.from, m.to, m.target)
 }
 
 // moveJoins migrates the tokens that wait at the joins of a scope.

@@ -40,6 +40,9 @@ const (
 	KindMetrics              Kind = 21
 	KindBatchOperation       Kind = 40
 	KindBatchItem            Kind = 41
+	KindAgentDefinition      Kind = 50
+	KindAgentInstance        Kind = 51
+	KindAgentHistoryItem     Kind = 52
 )
 
 // Record is one entity's new value.
@@ -53,6 +56,12 @@ type Record interface {
 // New returns an empty record of a kind, or nil when the kind is unknown.
 func New(k Kind) Record {
 	switch k {
+	case KindAgentDefinition:
+		return new(AgentDefinition)
+	case KindAgentInstance:
+		return new(AgentInstance)
+	case KindAgentHistoryItem:
+		return new(AgentHistoryItem)
 	case KindBatchOperation:
 		return new(BatchOperation)
 	case KindBatchItem:

@@ -85,6 +85,7 @@ type Definition struct {
 	record.ProcessDefinition
 	Checksum       []byte // checksum of the file, to detect unchanged deployments
 	EncodedIndexes []byte // ElementIndexes, decoded only when the model is parsed
+	Agents         []record.AgentDefinition
 
 	// Partition 1 sets these fields while the definition is draining.
 	DrainingPartitions int32 // number of other partitions that may still have instances
@@ -112,6 +113,17 @@ func (d *Definition) Fields(c *codec.Codec) {
 	c.Bytes(&d.EncodedIndexes)
 	c.Nested(d.History.fields)
 	c.Int32(&d.DrainingPartitions)
+	codec.Slice(c, &d.Agents, func(c *codec.Codec, a *record.AgentDefinition) { a.Fields(c) })
+}
+
+// AgentKey returns the key of an element's agent definition, or 0.
+func (d *Definition) AgentKey(elementID string) int64 {
+	for i := range d.Agents {
+		if d.Agents[i].ElementID == elementID {
+			return d.Agents[i].Key
+		}
+	}
+	return 0
 }
 
 // ElementIndexes lists the ids of a process's elements and flows by the indexes that instances store.

@@ -40,6 +40,10 @@ var tableNames = map[table]string{
 	tableDue:                  "due",
 	tableTimer:                "timer",
 	tableTimerByElement:       "timer-by-element",
+	tableAgent:                "agent",
+	tableAgentByElement:       "agent by element",
+	tableAgentItemByID:        "agent item by id",
+	tableAgentPendingItem:     "pending agent item",
 	tableIncident:             "incident",
 	tableUserTask:             "user-task",
 	tableJoin:                 "join",
@@ -172,6 +176,10 @@ func newEntity(t table, key []byte) codec.Fields {
 		return new(reference)
 	case tableJob:
 		return new(record.Job)
+	case tableAgent:
+		return new(record.AgentInstance)
+	case tableAgentPendingItem:
+		return new(record.AgentHistoryItem)
 	case tableIncident:
 		return new(record.Incident)
 	}

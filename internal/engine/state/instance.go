@@ -201,6 +201,7 @@ type Process struct {
 	Modifications  int32   // number of modifications applied so far
 
 	BusinessIDPartition int32 // partition that reserved the business id under StartedBy; 0 if it is indexed here
+	HasAgents           bool  // it has agent instances
 }
 
 // Start is an element at which a process instance begins, with the variables of its event.
@@ -229,6 +230,7 @@ func (p *Process) Fields(c *codec.Codec) {
 	c.Int32(&p.Conditions)
 	c.Int32(&p.Modifications)
 	c.Int32(&p.BusinessIDPartition)
+	c.Bool(&p.HasAgents)
 }
 
 // Process returns the data of a process instance, or nil.

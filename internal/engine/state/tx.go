@@ -93,11 +93,16 @@ const (
 	tableActivatableLeased    table = 70
 	tableBusinessIDWaiter     table = 71
 	tableSubByBusinessID      table = 72
+	tableAgent                table = 90
+	tableAgentByElement       table = 91
+	tableAgentItemByID        table = 92
+	tableAgentPendingItem     table = 93
 )
 
 // Tx is a transaction on one partition's state. It must not be copied or used concurrently.
 type Tx struct {
 	// Groups of related tables. The remaining tables are methods of Tx.
+	Agents          Agents
 	BatchOperations BatchOperations
 	BusinessIDs     BusinessIDs
 	Deployments     Deployments
@@ -119,6 +124,7 @@ type Tx struct {
 // NewTx returns a transaction on the state of a partition in kv.
 func NewTx(kv KV, partition int32) *Tx {
 	tx := &Tx{kv: kv, partition: uint16(partition), key: make([]byte, 0, 128), value: make([]byte, 0, 1024)}
+	tx.Agents.tx = tx
 	tx.BatchOperations.tx = tx
 	tx.BusinessIDs.tx = tx
 	tx.Deployments.tx = tx

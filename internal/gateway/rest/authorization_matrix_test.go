@@ -37,6 +37,8 @@ var pathSubjects = map[string][2]string{
 	"elementInstanceKey":            {"<take-element>", "picking"},
 	"variableKey":                   {"<long-variable>", "onboarding"},
 	"adHocSubProcessInstanceKey":    {"<agent>", "agent"},
+	"agentDefinitionKey":            {"<agent-definition>", "chat"},
+	"agentInstanceKey":              {"<agent-instance>", "chat"},
 	"decisionDefinitionKey":         {"<rate>", "rate"},
 	"decisionEvaluationInstanceKey": {"<rate-instance>", "rate"},
 	"decisionEvaluationKey":         {"<evaluation>", "rate"},
@@ -117,6 +119,10 @@ var sampleRequests = map[string]struct{ id, body string }{
 	"searchMessageSubscriptions":                        {"payment", `{}`},
 	"searchCorrelatedMessageSubscriptions":              {"payment", `{}`},
 	"getProcessDefinitionMessageSubscriptionStatistics": {"payment", `{}`},
+	"searchAgentDefinitions":                            {"chat", `{}`},
+	"searchAgentInstances":                              {"chat", `{}`},
+	"createAgentInstance":                               {"chat", `<agent-report>`},
+	"updateAgentInstance":                               {"", `<agent-report>`},
 	"searchDecisionDefinitions":                         {"rate", `{}`},
 	"searchDecisionInstances":                           {"rate", `{}`},
 	"searchDecisionRequirements":                        {"rating", `{}`},
@@ -212,6 +218,9 @@ func (m *matrix) populate(ada *testServer) {
 	}
 	m.keys["agent"] = ada.must("POST", "/element-instances/search", `{"filter":{"type":"AD_HOC_SUB_PROCESS"}}`).text(
 		"items", 0, "elementInstanceKey")
+	chat := startAgent(ada)
+	m.keys["agent-instance"], m.keys["agent-report"] = chat.agent, chat.first.report(setupItem)
+	m.keys["agent-definition"] = ada.must("GET", chat.path, "").text("agentDefinitionKey")
 	m.keys["document"] = ada.sendAs("POST", "/documents", "multipart/form-data; boundary=b", singleFileForm("file")).text(
 		"documentId")
 	m.keys["batch"] = ada.must("POST", "/process-instances/cancellation",

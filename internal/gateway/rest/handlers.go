@@ -86,6 +86,7 @@ func (a *API) Handlers() *contract.Handlers {
 	a.registerJobCommands(h)
 	a.registerUserTaskCommands(h)
 	a.registerEventCommands(h)
+	agentHandlers{a}.register(h)
 	a.registerDeployments(h)
 	documentHandlers{a}.register(h)
 	a.registerEvaluations(h)

@@ -120,7 +120,8 @@ func requestSchema(op *contract.Operation) schema {
 func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 	s, keys := openPopulated(t)
 	byKey := strings.NewReplacer("{processDefinitionKey}", keys["plain"], "{processInstanceKey}", keys["hiring"],
-		"{elementInstanceKey}", keys["take-element"], "{userTaskKey}", keys["review-task"])
+		"{elementInstanceKey}", keys["take-element"], "{userTaskKey}", keys["review-task"],
+		"{agentInstanceKey}", startAgent(s).agent)
 	tried := 0
 	for id, op := range readOperations() {
 		if op.RequestType == "" {
@@ -165,7 +166,8 @@ func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 var sampleValues = []string{`"2251799813685249"`, `"a"`, `7`, `true`, `"2030-01-01T00:00:00Z"`, `"ACTIVE"`, `"CREATED"`,
 	`"SERVICE_TASK"`, `"JOB_NO_RETRIES"`, `"BPMN_ELEMENT"`,
 	`"UNSPECIFIED"`, `"EVALUATED"`, `"DECISION_TABLE"`, `"ASSIGN"`, `"SUCCESS"`, `"ANONYMOUS"`, `"USER_TASK"`, `"ADMIN"`,
-	`"RESOLVE_INCIDENT"`, `"2251799813685249-1"`, `["a"]`, `[{"name":"a","value":"1"}]`,
+	`"RESOLVE_INCIDENT"`, `"2251799813685249-1"`, `"EXTERNAL_AGENT"`, `"IDLE"`, `"USER"`, `"PENDING"`, `["1"]`,
+	`["a"]`, `[{"name":"a","value":"1"}]`,
 	`[{"processInstanceKey":"2251799813685249"}]`}
 
 // filterBy tries every operator on a field and returns how many requests that took.

@@ -23,6 +23,7 @@ func (qh queryHandlers) register(h *contract.Handlers) {
 	qh.registerVariables(h)
 	qh.registerJobs(h)
 	qh.registerUserTasks(h)
+	qh.registerAgents(h)
 	qh.registerAuditLog(h)
 	qh.registerIncidents(h)
 	qh.registerMessages(h)

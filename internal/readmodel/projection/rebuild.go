@@ -146,7 +146,7 @@ func (r rebuilder) sweep(ctx context.Context, partitions []Partition) error {
 		}
 	}
 	if err := r.w.exec(ctx, "DELETE FROM label WHERE owner NOT IN (SELECT key FROM process_instance) AND owner NOT IN "+
-		"(SELECT key FROM user_task)"); err != nil {
+		"(SELECT key FROM user_task) AND owner NOT IN (SELECT key FROM agent_instance)"); err != nil {
 		return err
 	}
 	if err := r.w.recountAll(ctx); err != nil {

@@ -17,7 +17,7 @@ const pagesPerStep = 500
 // instanceChildTables lists the tables whose rows are deleted with their process instance.
 var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs.table, UserTasks.table,
 	Incidents.table, MessageSubscriptions.table, Correlations.table,
-	DecisionInstances.table, Audits.table}
+	DecisionInstances.table, Audits.table, AgentInstances.table, AgentHistory.table}
 
 // DeleteExpired deletes the root process instances that ended before a time in Unix milliseconds, with their child
 // instances and dependent rows. It uses small transactions and then shrinks the file. It returns the number of deleted
@@ -91,11 +91,13 @@ func (w *writer) removeInstances(ctx context.Context, t *table, instances []int6
 	w.trimActiveCache(true) // a finished instance can still have active element instances
 	for start := 0; start < len(instances); start += rowsPerStatement {
 		chunk := instances[start:min(start+rowsPerStatement, len(instances))]
-		if err := w.execIn(ctx, "DELETE FROM label WHERE owner IN (SELECT key FROM user_task WHERE process_instance IN ",
-			chunk, ")"); err != nil {
-			return err
-		}
 		for _, t := range instanceChildTables {
+			if t.hasLabels {
+				owners := "(SELECT key FROM " + t.Table + " WHERE process_instance IN "
+				if err := w.execIn(ctx, "DELETE FROM label WHERE owner IN "+owners, chunk, ")"); err != nil {
+					return err
+				}
+			}
 			if err := w.countStoredRows(ctx, t, " WHERE process_instance IN ", chunk, -1); err != nil {
 				return err
 			}

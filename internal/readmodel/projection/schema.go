@@ -54,6 +54,7 @@ const (
 	LabelTaskTag        = 2
 	LabelCandidateGroup = 3
 	LabelCandidateUser  = 4
+	LabelAgentElement   = 5
 )
 
 // createSharedTables is the DDL for the positions, dictionary, counters and labels.

@@ -85,7 +85,7 @@ var tables = []*table{
 	ProcessDefinitions.table, Resources.table, Forms.table, DecisionRequirements.table, DecisionDefinitions.table,
 	ProcessInstances.table, ElementInstances.table, Variables.table, Jobs.table, UserTasks.table, Incidents.table,
 	MessageSubscriptions.table, Correlations.table, DecisionInstances.table, Audits.table, ClusterVariables.table,
-	BatchOperations.table, BatchItems.table,
+	BatchOperations.table, BatchItems.table, AgentDefinitions.table, AgentInstances.table, AgentHistory.table,
 }
 
 // tableOf maps record kinds to their tables.

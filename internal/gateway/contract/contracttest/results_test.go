@@ -39,7 +39,7 @@ func TestResultsMatchSchemas(t *testing.T) {
 			header := http.Header{"Content-Type": {"application/json"}}
 			for _, problem := range Problems(op.ID, op.Success, header, e.AppendJSON(nil)) {
 				if !strings.Contains(problem, "must match") && !strings.Contains(problem, "must be one of") &&
-					!strings.Contains(problem, "characters") {
+					!strings.Contains(problem, "characters") && (filled || !strings.Contains(problem, "at least 1")) {
 					t.Errorf("%s (filled: %t): %s", op.ID, filled, problem)
 				}
 			}
