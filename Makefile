@@ -80,6 +80,13 @@ api-coverage: build ## List the implemented API operations and the responses tha
 	@bin/tutti api-coverage
 	@echo; sed 's/^# //' internal/gateway/rest/testdata/unreached.txt
 
+# The revision that api-diff compares with.
+BASE ?= $(shell git describe --tags --abbrev=0 2>/dev/null || echo HEAD)
+
+.PHONY: api-diff
+api-diff: ## List the incompatible changes of the public Go packages since BASE (default: the last tag)
+	@.ci/api-diff $(BASE)
+
 .PHONY: generate
 generate: ## Regenerate code from api/
 	$(GO) -C tools run ./apigen/cmd/assemble

@@ -241,7 +241,8 @@ func checkPredicates(t *testing.T, op *operation, statuses []int) {
 func TestEveryOperationDecodesSuccess(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
-		if strings.HasSuffix(r.URL.Path, "call-hierarchy") {
+		if strings.HasSuffix(r.URL.Path, "call-hierarchy") || r.Method == http.MethodGet &&
+			(strings.HasSuffix(r.URL.Path, "/runtime") || strings.HasSuffix(r.URL.Path, "/history")) {
 			fmt.Fprint(w, "[]")
 			return
 		}

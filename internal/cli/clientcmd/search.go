@@ -50,7 +50,7 @@ func listCommand(r resource, op *catalog.Operation) commandSpec {
 					return err
 				}
 			}
-			q, err := newRequest(s, op, &filters, nil, nil, nil)
+			q, err := newRequest(s, op, &filters, nil, args, nil)
 			if err != nil {
 				return err
 			}

@@ -15,7 +15,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/tutti-io/tutti/internal/storage/journal"
+	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // The first byte of a key says what it is.
@@ -60,7 +60,7 @@ func openStore(dir string, fs vfs.FS, buffer uint64, logger *slog.Logger) (s *st
 	if err := fs.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("the folder %s cannot be made: %w", dir, err)
 	}
-	if err := journal.ResetIncompleteStore(dir, fs); err != nil {
+	if err := disk.ResetIncompleteStore(dir, fs); err != nil {
 		return nil, fmt.Errorf("open the cluster's log in %s: %w", dir, err)
 	}
 	db, err := pebble.Open(dir, opts)

@@ -288,7 +288,8 @@ func TestLimitZeroReturnsOnlyTotal(t *testing.T) {
 	}
 	ids := strings.NewReplacer("{groupId}", "crew", "{roleId}", "clerk", "{tenantId}", "red", "{processInstanceKey}",
 		keys["picking-instance"],
-		"{elementInstanceKey}", keys["take-element"], "{userTaskKey}", keys["review-task"])
+		"{elementInstanceKey}", keys["take-element"], "{userTaskKey}", keys["review-task"],
+		"{agentInstanceKey}", startAgent(s).agent, "{processDefinitionKey}", keys["plain"])
 	cases := readCases(t, "testdata/reads.txt")
 	for _, o := range contract.Operations {
 		if strings.HasSuffix(o.Path, "/search") {

@@ -101,7 +101,7 @@ func Open(o Options) (*Journal, error) {
 
 // open opens Pebble and translates its errors into advice for the operator.
 func (j *Journal) open(opts *pebble.Options) (err error) {
-	if err := ResetIncompleteStore(j.dir, opts.FS); err != nil {
+	if err := disk.ResetIncompleteStore(j.dir, opts.FS); err != nil {
 		return fmt.Errorf("open journal in %s: %w", j.dir, err)
 	}
 	if err := checkManifest(j.dir, opts.FS); err != nil {
