@@ -35,7 +35,7 @@ func (s *serverGenerator) emitFieldTable(e *emitter, o *Object) uint64 {
 	var required uint64
 	for i, f := range o.Fields {
 		names = append(names, f.Name)
-		if f.Required {
+		if f.Required && !f.Nullable { // many clients omit null fields
 			required |= 1 << uint(i)
 		}
 	}

@@ -527,7 +527,7 @@ func (v *AgentInstanceSearchQuery) decode(r *reader) {
 	}
 }
 
-var fieldsOfAgentInstanceToolCall = fieldTable{names: []string{"toolCallId", "toolName", "elementId", "arguments"}, required: 0xf, closed: false}
+var fieldsOfAgentInstanceToolCall = fieldTable{names: []string{"toolCallId", "toolName", "elementId", "arguments"}, required: 0x3, closed: false}
 
 func (v *AgentInstanceToolCall) decode(r *reader) {
 	if !r.openObject() {
@@ -595,7 +595,7 @@ func (v *AgentInstanceUpdateRequest) decode(r *reader) {
 	r.checkRequired(&fieldsOfAgentInstanceUpdateRequest, seen)
 }
 
-var fieldsOfAgentTool = fieldTable{names: []string{"name", "description", "elementId"}, required: 0x7, closed: false}
+var fieldsOfAgentTool = fieldTable{names: []string{"name", "description", "elementId"}, required: 0x1, closed: false}
 
 func (v *AgentTool) decode(r *reader) {
 	if !r.openObject() {
@@ -1978,7 +1978,7 @@ func (v *DocumentMetadata) decode(r *reader) {
 	}
 }
 
-var fieldsOfDocumentMetadataResponse = fieldTable{names: []string{"contentType", "fileName", "expiresAt", "size", "processDefinitionId", "processInstanceKey", "customProperties"}, required: 0x7f, closed: false}
+var fieldsOfDocumentMetadataResponse = fieldTable{names: []string{"contentType", "fileName", "expiresAt", "size", "processDefinitionId", "processInstanceKey", "customProperties"}, required: 0x4b, closed: false}
 
 func (v *DocumentMetadataResponse) decode(r *reader) {
 	if !r.openObject() {
@@ -2022,7 +2022,7 @@ func (v *DocumentMetadataResponse) decode(r *reader) {
 	r.checkRequired(&fieldsOfDocumentMetadataResponse, seen)
 }
 
-var fieldsOfDocumentReference = fieldTable{names: []string{"camunda.document.type", "storeId", "documentId", "contentHash", "metadata"}, required: 0x1f, closed: false}
+var fieldsOfDocumentReference = fieldTable{names: []string{"camunda.document.type", "storeId", "documentId", "contentHash", "metadata"}, required: 0x17, closed: false}
 
 func (v *DocumentReference) decode(r *reader) {
 	if !r.openObject() {

@@ -56,7 +56,7 @@ func TestEveryOperationFailsAsListed(t *testing.T) {
 	resume := overloadPartition(m.server, fs, m.keys["plain-task"])
 	defer resume()
 	each(http.StatusServiceUnavailable, func(op *contract.Operation) {
-		if op.ID == "getStatus" { // not a command; overloaded partitions count as healthy
+		if op.Method == http.MethodGet { // not a command; overloaded partitions count as healthy
 			return
 		}
 		got, _ := m.send(op, "anonymous")
