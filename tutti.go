@@ -279,6 +279,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 	g.console, err = console.New(console.Options{
 		Store: g.inner.Store(), Reader: search.NewReader(g.inner.Store(), o.RequestTimeout).For(search.FullAccess()),
 		CurrentView:    g.api.CurrentView,
+		Now:            g.inner.Now,
 		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: o.Partitions},
 		DiskSpace:      func() (uint64, bool) { return g.inner.FreeDiskBytes(), g.inner.DiskWarning() != "" },
 		Timers:         g.inner.Timers,
@@ -296,9 +297,13 @@ func (g *generation) buildHandler(o Options) (err error) {
 	if err != nil {
 		return err
 	}
-	g.handler = g.api.Sessions(g.api.Permissions("/console/rights",
-		g.api.SavedFilters("/console/views", g.api.Nodes("/console/nodes", g.api.RequireFullAccess("/console/", g.console,
-			"/console/events", "/console/series", "/console/idle", "/console/timers")))))
+	routes := g.api.RequireFullAccess("/console/", g.console,
+		"/console/events", "/console/activity", "/console/idle-jobs", "/console/timers", "/console/clock")
+	routes = g.api.Nodes("/console/nodes", routes)
+	routes = g.api.ConsoleStatistics("/console/statistics", routes)
+	routes = g.api.SavedFilters("/console/saved-filters", routes)
+	routes = g.api.Permissions("/console/permissions", routes)
+	g.handler = g.api.Sessions(routes)
 	return nil
 }
 

@@ -183,7 +183,7 @@ func TestEventsAreFilteredByPermission(t *testing.T) {
 
 	for name, want := range map[string][]string{"admin": {"open", "secret"}, "mia": {"open"}, "tom": {}} {
 		var series struct{ Processes []struct{ ID string } }
-		h.send(name, http.MethodGet, "/console/series", "", "", &series)
+		h.send(name, http.MethodGet, "/console/activity", "", "", &series)
 		seen := []string{}
 		for _, p := range series.Processes {
 			seen = append(seen, p.ID)
@@ -191,7 +191,7 @@ func TestEventsAreFilteredByPermission(t *testing.T) {
 		if slices.Sort(seen); !slices.Equal(seen, want) {
 			t.Errorf("%s sees the series of %v, want %v", name, seen, want)
 		}
-		h.send(name, http.MethodGet, "/console/idle", "", "", nil)
+		h.send(name, http.MethodGet, "/console/idle-jobs", "", "", nil)
 	}
 }
 

@@ -17,6 +17,8 @@ type Options struct {
 	Store  *projection.Store
 	Reader *search.View
 	Info   Info
+	// Now returns the cluster time in Unix milliseconds.
+	Now func() int64
 	// CurrentView returns the read model filtered for the request's caller, or nil if the caller is no longer
 	// authenticated.
 	CurrentView func(*http.Request) *search.View
@@ -59,9 +61,10 @@ func New(o Options) (*Console, error) {
 	c.simulations.open = map[string]*simulation{}
 	c.series.read = o.Reader.Slots
 	c.mux.HandleFunc("GET /console/info", c.serveInfo)
+	c.mux.HandleFunc("GET /console/clock", func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, o.Now()) })
 	c.mux.HandleFunc("GET /console/events", c.serveEvents)
-	c.mux.HandleFunc("GET /console/series", c.serveSeries)
-	c.mux.HandleFunc("GET /console/idle", c.serveIdleJobs)
+	c.mux.HandleFunc("GET /console/activity", c.serveSeries)
+	c.mux.HandleFunc("GET /console/idle-jobs", c.serveIdleJobs)
 	c.mux.HandleFunc("GET /console/timers", c.serveTimers)
 	if o.OpenSimulation != nil {
 		c.mux.HandleFunc("POST /console/simulations", c.createSimulation)

@@ -159,7 +159,7 @@ func TestEventStreamReportsChangesAndShutdown(t *testing.T) {
 func TestSeriesCountsInstances(t *testing.T) {
 	_, url := open(t)
 	deployAndStart(t, url, 3)
-	_, body := get(t, url+"/console/series?slots=4")
+	_, body := get(t, url+"/console/activity?slots=4")
 	var series struct {
 		From, Slot int64
 		Complete   bool
@@ -178,7 +178,7 @@ func TestSeriesCountsInstances(t *testing.T) {
 	if !series.Complete || len(p.Started) != 4 || total(p.Started) != 3 || total(p.Ended) != 3 || total(p.Incidents) != 0 {
 		t.Errorf("three instances passed, the series is %s", body)
 	}
-	if response, text := get(t, url+"/console/series?slots=many"); response.StatusCode != 400 ||
+	if response, text := get(t, url+"/console/activity?slots=many"); response.StatusCode != 400 ||
 		!strings.Contains(text, `found "many"`) {
 		t.Errorf("%d %s", response.StatusCode, text)
 	}

@@ -3,7 +3,7 @@
 //
 // The application uses the public API wherever possible, so permissions are checked in one place. The endpoints here
 // provide what that API lacks: change notifications, activity time series, job types without workers, an instance's
-// timers, server information and simulations.
+// timers, the cluster time, server information and simulations.
 //
 // The built files are committed as console.zip, so building the server does not need Node. "make console" rebuilds it.
 // The build tag noconsole omits it.

@@ -19,7 +19,7 @@ import (
 // URLs for document previews.
 const contentSecurityPolicy = "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src " +
 	"'self' data: blob:; font-src 'self'; " +
-	"connect-src 'self'; object-src blob:; frame-src 'self' blob:; base-uri 'none'; form-action 'self'; " +
+	"connect-src 'self'; object-src blob:; frame-src 'self' blob:; base-uri 'self'; form-action 'self'; " +
 	"frame-ancestors 'none'"
 
 // file is a static file whose body is a complete gzip stream.

@@ -13,8 +13,12 @@ import (
 )
 
 const (
+	// slotsPerHour is the number of 30-second slots in an hour, and the default length of a series.
+	slotsPerHour = 120
+	// maxHours is the longest period of a series.
+	maxHours = 90 * 24
 	// maxSlots is the length of the longest series: one day of 30-second slots.
-	maxSlots = 24 * 120
+	maxSlots = 24 * slotsPerHour
 	// unsettledSlots is the number of past slots that can still receive rows.
 	unsettledSlots = 2
 	// seriesBudget limits the read time per request, separately for recent and older slots. Later requests read the
@@ -52,9 +56,13 @@ type seriesCount struct {
 }
 
 // serveSeries returns started instances, ended instances and incidents per slot for the processes that the caller may
-// read. The query parameter "slots" sets the length.
+// read. The query parameter "slots" sets the length; "hours" selects a longer period.
 func (c *Console) serveSeries(w http.ResponseWriter, r *http.Request) {
-	count := 120
+	if r.URL.Query().Has("hours") {
+		c.serveLongSeries(w, r)
+		return
+	}
+	count := slotsPerHour
 	if text := r.URL.Query().Get("slots"); text != "" {
 		n, err := strconv.Atoi(text)
 		if err != nil || n < 1 || n > maxSlots {
@@ -70,6 +78,38 @@ func (c *Console) serveSeries(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, c.series.recent(r.Context(), view, time.Now(), int64(count)))
 }
 
+// serveLongSeries divides the last "hours" hours into slotsPerHour slots. It reads them without the cache.
+func (c *Console) serveLongSeries(w http.ResponseWriter, r *http.Request) {
+	text := r.URL.Query().Get("hours")
+	hours, err := strconv.ParseInt(text, 10, 64)
+	if err != nil || hours < 1 || hours > maxHours {
+		http.Error(w, fmt.Sprintf("expected hours from 1 to %d, found %q", maxHours, text), http.StatusBadRequest)
+		return
+	}
+	view := c.requireView(w, r)
+	if view == nil {
+		return
+	}
+	length := hours * search.SlotMillis
+	first := c.options.Now()/length - slotsPerHour + 1
+	slots, err := view.SlotsOfLength(r.Context(), first, first+slotsPerHour, length)
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
+	}
+	response := newSeriesResponse(first, length)
+	for _, s := range slots {
+		response.add(s, s.Slot-first, slotsPerHour)
+	}
+	writeJSON(w, response)
+}
+
+// newSeriesResponse returns an empty series that starts at slot number first. length is in milliseconds.
+func newSeriesResponse(first, length int64) seriesResponse {
+	return seriesResponse{From: first * length, Slot: length, Complete: true, Processes: []*seriesCount{},
+		byProcess: map[projection.Process]*seriesCount{}}
+}
+
 // recent returns the latest count slots filtered by view, loading missing slots within seriesBudget.
 func (s *seriesCache) recent(ctx context.Context, view *search.View, now time.Time, count int64) seriesResponse {
 	s.mu.Lock()
@@ -77,13 +117,7 @@ func (s *seriesCache) recent(ctx context.Context, view *search.View, now time.Ti
 	current := now.UnixMilli() / search.SlotMillis
 	first := current - count + 1
 	s.evict(now, current)
-	a := seriesResponse{
-		From:      first * search.SlotMillis,
-		Slot:      search.SlotMillis,
-		Complete:  true,
-		Processes: []*seriesCount{},
-		byProcess: map[projection.Process]*seriesCount{},
-	}
+	a := newSeriesResponse(first, search.SlotMillis)
 	past := max(first, current-unsettledSlots)
 	a.Complete = s.fill(ctx, &s.pace[0], past, current)
 	a.Complete = s.fill(ctx, &s.pace[1], first, past-1) && a.Complete

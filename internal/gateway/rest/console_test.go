@@ -19,7 +19,7 @@ func TestPermissionsListsDeniedOperations(t *testing.T) {
 	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, "plain",
 		"READ_PROCESS_INSTANCE")
 	h := NewAPI(s.cluster, APIOptions{Protected: true}).Permissions("/rights", http.NotFoundHandler())
-	send := func(principal string) (status int, denied []string, seesAll bool) {
+	send := func(principal string) (status int, denied []string, canReadAll bool) {
 		r := httptest.NewRequest("GET", "/rights", nil)
 		if principal != "" {
 			r.SetBasicAuth(principal, "secret")
@@ -27,11 +27,11 @@ func TestPermissionsListsDeniedOperations(t *testing.T) {
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, r)
 		var body struct {
-			Denied  []string
-			SeesAll bool
+			Denied     []string
+			CanReadAll bool
 		}
 		_ = json.Unmarshal(w.Body.Bytes(), &body)
-		return w.Code, body.Denied, body.SeesAll
+		return w.Code, body.Denied, body.CanReadAll
 	}
 	if status, _, _ := send(""); status != http.StatusUnauthorized {
 		t.Errorf("an anonymous caller gets %d", status)

@@ -32,10 +32,10 @@ func (a *API) Permissions(path string, next http.Handler) http.Handler {
 		}
 		// never fails
 		body, _ := json.Marshal(map[string]any{
-			"denied":  denied,
-			"seesAll": a.canReadAll(principal),
-			"tenants": a.tenantsOf(principal),
-			"user":    principal.ID,
+			"denied":     denied,
+			"canReadAll": a.canReadAll(principal),
+			"tenants":    a.tenantsOf(principal),
+			"user":       principal.ID,
 		})
 		_ = writeBody(w, http.StatusOK, jsonContentType, body)
 	})

@@ -7,12 +7,12 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// SlotMillis is the length of a Slot.
+// SlotMillis is the default length of a Slot.
 const SlotMillis = 30_000
 
-// Slot counts the events of one process within 30 seconds.
+// Slot counts the events of one process within a time slot.
 type Slot struct {
-	Slot      int64 // Unix milliseconds divided by SlotMillis
+	Slot      int64 // Unix milliseconds divided by the slot length
 	Process   projection.Process
 	Started   int64
 	Ended     int64
@@ -21,11 +21,16 @@ type Slot struct {
 
 // Slots returns the event counts for the slots [from, to). The caller must add up entries with the same slot and
 // process.
-func (v *View) Slots(ctx context.Context, from, to int64) (slots []Slot, err error) {
+func (v *View) Slots(ctx context.Context, from, to int64) ([]Slot, error) {
+	return v.SlotsOfLength(ctx, from, to, SlotMillis)
+}
+
+// SlotsOfLength is Slots for slots of any length in milliseconds.
+func (v *View) SlotsOfLength(ctx context.Context, from, to, length int64) (slots []Slot, err error) {
 	within := func(field string, more ...Condition) Query {
 		return Query{
-			Conditions: append(more, Condition{Field: field, Op: Gte, Values: []any{from * SlotMillis}},
-				Condition{Field: field, Op: Lt, Values: []any{to * SlotMillis}}),
+			Conditions: append(more, Condition{Field: field, Op: Gte, Values: []any{from * length}},
+				Condition{Field: field, Op: Lt, Values: []any{to * length}}),
 		}
 	}
 	count := func(number func(*Slot) *int64) func(scan func(...any) error) error {
@@ -39,15 +44,15 @@ func (v *View) Slots(ctx context.Context, from, to int64) (slots []Slot, err err
 		}
 	}
 	const counted = "SELECT t.%s / %d, t.process, count(*) FROM %s t"
-	err = aggregate(ctx, v, processInstances, within("startDate"), fmt.Sprintf(counted, "started_at", SlotMillis,
+	err = aggregate(ctx, v, processInstances, within("startDate"), fmt.Sprintf(counted, "started_at", length,
 		"process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Started }))
 	if err == nil {
-		err = aggregate(ctx, v, processInstances, within("endDate"), fmt.Sprintf(counted, "ended_at", SlotMillis,
+		err = aggregate(ctx, v, processInstances, within("endDate"), fmt.Sprintf(counted, "ended_at", length,
 			"process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Ended }))
 	}
 	if err == nil {
 		err = aggregate(ctx, v, incidents, within("creationTime", activeIncidents.Conditions...), fmt.Sprintf(counted,
-			"created_at", SlotMillis, "incident"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Incidents }))
+			"created_at", length, "incident"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Incidents }))
 	}
 	return slots, err
 }

@@ -95,6 +95,9 @@ func seekText(column string, c Condition) (seek statement, isExact bool) {
 
 // literalPrefix splits a $like pattern at its first wildcard and unescapes the part before it.
 func literalPrefix(pattern string) (prefix, rest string) {
+	if strings.HasPrefix(pattern, sqlite.IgnoreCasePrefix) {
+		return "", pattern
+	}
 	var b strings.Builder
 	for pattern != "" && pattern[0] != '*' && pattern[0] != '?' {
 		if pattern[0] == '\\' && len(pattern) > 1 && strings.IndexByte(`*?\`, pattern[1]) >= 0 {

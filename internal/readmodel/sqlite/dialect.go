@@ -90,6 +90,8 @@ func MatchExpression(expr, pattern string) string {
 func MatchPattern(expr, pattern string) (condition string, args []any) {
 	byGlob, byFunction := expr+" GLOB ?", likeFunction+"("+expr+",?)"
 	switch prefix, isComplete := globPrefix(pattern); {
+	case strings.HasPrefix(pattern, IgnoreCasePrefix):
+		return byFunction, []any{pattern}
 	case isComplete:
 		return byGlob, []any{prefix}
 	case prefix == "*":

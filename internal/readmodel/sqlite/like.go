@@ -4,6 +4,7 @@ import (
 	"database/sql/driver"
 	"fmt"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"modernc.org/sqlite"
@@ -28,9 +29,18 @@ func init() {
 		}})
 }
 
+// IgnoreCasePrefix at the start of a $like pattern makes the rest of the pattern ignore case.
+const IgnoreCasePrefix = "(?i)"
+
+// foldCase maps all case variants of a letter to one. Lower case alone would keep the two Greek sigmas apart.
+func foldCase(r rune) rune { return unicode.ToLower(unicode.ToUpper(r)) }
+
 // Like reports whether text matches a $like pattern, in which * matches any characters, ? matches one character, and a
 // backslash escapes. It matches each segment between two * at its earliest position, so it reads the text once.
 func Like(text, pattern string) bool {
+	if rest, ok := strings.CutPrefix(pattern, IgnoreCasePrefix); ok {
+		text, pattern = strings.Map(foldCase, text), strings.Map(foldCase, rest)
+	}
 	segment, pattern, more := cutAtStar(pattern)
 	text, ok := matchPrefix(text, segment)
 	if !more {

@@ -1,0 +1,97 @@
+package search
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// The statistics in this file cover all matching rows. They ignore the sorting and paging of a query.
+
+// IncidentGroup counts the incidents that have the same process, element and error type.
+type IncidentGroup struct {
+	ProcessID    string `json:"processDefinitionId"`
+	ProcessName  string `json:"processName"`
+	TenantID     string `json:"tenantId"`
+	ElementID    string `json:"elementId"`
+	ElementName  string `json:"elementName"`
+	ErrorType    string `json:"errorType"`
+	Incidents    int64  `json:"incidents"`
+	Instances    int64  `json:"instances"`
+	Messages     int64  `json:"messages"`     // the number of distinct error messages
+	OldestAt     int64  `json:"oldestAt"`     // Unix milliseconds
+	ErrorMessage string `json:"errorMessage"` // the first 500 characters of the oldest incident's message
+}
+
+// IncidentGroups groups the matching incidents by cause, largest group first.
+func (v *View) IncidentGroups(ctx context.Context, q Query) (groups []IncidentGroup, err error) {
+	// With exactly one min(), SQLite takes the other columns from the row that has the minimum.
+	const columns = `SELECT t.process, ifnull(e.definition,0), ifnull(e.element_id,''), ifnull(e.name,''),
+		(SELECT value FROM text WHERE id = t.error_type), count(*) AS n, count(DISTINCT t.process_instance),
+		count(DISTINCT t.hash), min(t.created_at), substr(ifnull(t.message,''),1,500) FROM incident t`
+	err = aggregate(ctx, v, incidents, q, columns+joinElement,
+		" GROUP BY t.process, e.element_id, t.error_type ORDER BY n DESC, 1, 3, 5", func(scan func(...any) error) error {
+			var g IncidentGroup
+			var process, definition int64
+			err := scan(&process, &definition, &g.ElementID, &g.ElementName, &g.ErrorType, &g.Incidents, &g.Instances,
+				&g.Messages, &g.OldestAt, &g.ErrorMessage)
+			owner := v.dict().Process(process)
+			g.ProcessID, g.TenantID, g.ProcessName = owner.ID, owner.Tenant, v.dict().Definition(definition).Name
+			groups = append(groups, g)
+			return err
+		})
+	return groups, err
+}
+
+// ElementDuration summarizes the completed instances of an element.
+type ElementDuration struct {
+	ElementID    string  `json:"elementId"`
+	Completed    int64   `json:"completed"`
+	MedianMillis float64 `json:"median"`
+}
+
+// ElementDurations returns the median duration of each element in the matching process instances. A multi-instance
+// activity counts once per iteration.
+func (v *View) ElementDurations(ctx context.Context, q Query) (durations []ElementDuration, err error) {
+	const ranked = `SELECT id, n, avg(millis) FROM (SELECT e.element_id AS id, x.ended_at - x.started_at AS millis,
+		row_number() OVER (PARTITION BY e.element_id ORDER BY x.ended_at - x.started_at) AS position,
+		count(*) OVER (PARTITION BY e.element_id) AS n FROM (SELECT t.key FROM process_instance t`
+	middle := fmt.Sprintf(`) t%s WHERE x.state = %d AND x.type <> %d)
+		WHERE position IN ((n + 1) / 2, n / 2 + 1) GROUP BY id ORDER BY id`,
+		joinElementInstances, projection.TextCompleted, v.dict().Number("MULTI_INSTANCE_BODY"))
+	err = aggregate(ctx, v, processInstances, q, ranked, middle, func(scan func(...any) error) error {
+		var d ElementDuration
+		err := scan(&d.ElementID, &d.Completed, &d.MedianMillis)
+		durations = append(durations, d)
+		return err
+	})
+	return durations, err
+}
+
+// JobBacklog counts the unfinished jobs of one type.
+type JobBacklog struct {
+	Type      string `json:"jobType"`
+	Waiting   int64  `json:"waiting"`
+	Activated int64  `json:"activated"`
+	NoRetries int64  `json:"noRetries"`
+	OldestAt  int64  `json:"oldestAt"` // creation of the oldest unfinished job in Unix milliseconds
+}
+
+// JobBacklogs counts the matching unfinished jobs by type, most waiting jobs first. A job counts as activated if its
+// deadline is after now, in Unix milliseconds.
+func (v *View) JobBacklogs(ctx context.Context, q Query, now int64) (backlogs []JobBacklog, err error) {
+	q.Conditions = append(slices.Clip(q.Conditions), Condition{Field: "endTime", Op: Exists, Values: []any{false}},
+		Condition{Field: "state", Op: Neq, Values: []any{"ERROR_THROWN"}})
+	columns := fmt.Sprintf(`SELECT (SELECT value FROM text WHERE id = t.type),
+		sum(t.retries > 0 AND ifnull(t.deadline,0) <= %d), sum(t.retries > 0 AND ifnull(t.deadline,0) > %[1]d),
+		sum(t.retries <= 0), min(t.created_at) FROM job t`, now)
+	err = aggregate(ctx, v, jobs, q, columns, " GROUP BY t.type ORDER BY 2 DESC, 1", func(scan func(...any) error) error {
+		var b JobBacklog
+		err := scan(&b.Type, &b.Waiting, &b.Activated, &b.NoRetries, &b.OldestAt)
+		backlogs = append(backlogs, b)
+		return err
+	})
+	return backlogs, err
+}
