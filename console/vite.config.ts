@@ -11,6 +11,7 @@ const preact = [
 const server = process.env.TUTTI_URL ?? 'http://127.0.0.1:8080'
 
 export default defineConfig({
+  base: './', // resolved against <base href>
   resolve: { alias: preact },
   build: {
     assetsInlineLimit: 0, // the policy loads fonts and pictures from this server only

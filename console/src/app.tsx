@@ -7,12 +7,16 @@ import { useTenant } from './api/tenant'
 import { CommandPalette } from './components/command-palette'
 import { ConfirmationHost } from './components/confirm'
 import { FileDropZone } from './components/deploy-dialog'
+import { navItemAt } from './components/navigation'
+import { QueryStatus } from './components/query-status'
 import { GlobalShortcuts } from './components/shortcuts'
 import { ActivityStrip, Timeline } from './components/timeline'
 import { Toasts } from './components/toasts'
 import { TopBar } from './components/top-bar'
 import { resumeExample } from './example/order-example'
+import { usePageTitle } from './lib/page-title'
 import { findRedirect } from './lib/redirects'
+import { timeZone } from './lib/time-zone'
 import Dashboard from './pages/dashboard'
 import { Login } from './pages/login'
 
@@ -34,12 +38,15 @@ const Evaluation = lazy(() => import('./pages/decisions/evaluation'))
 export function App() {
   const isLoginRequired = useLoginRequired()
   const tenant = useTenant()
+  const zone = timeZone.useValue()
+  const [pathname] = useLocation()
+  usePageTitle(isLoginRequired ? 'Log in' : navItemAt(pathname)?.name, 'area')
   useEffect(() => void resumeExample(), [])
   if (isLoginRequired) return <Login />
   return (
     <>
       <TopBar />
-      <Pages key={tenant} />
+      <Pages key={`${tenant} ${zone}`} />
       <FileDropZone />
       <ConfirmationHost />
       <Toasts />
@@ -84,7 +91,9 @@ function Pages() {
 
 const LoadingPage = () => (
   <>
-    <main />
+    <main>
+      <QueryStatus query={{}} subject="this page" />
+    </main>
     <Timeline>
       <ActivityStrip />
     </Timeline>

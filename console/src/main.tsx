@@ -1,7 +1,10 @@
+import { Router } from 'wouter'
+import { basePath } from './lib/base-path'
 import '@fontsource-variable/hanken-grotesk/index.css'
 import '@fontsource-variable/geist-mono/index.css'
 import './styles/tokens.css'
 import './styles/components.css'
+import './styles/list.css'
 import { QueryClientProvider } from '@tanstack/react-query'
 import { createRoot } from 'react-dom/client'
 import { startLiveUpdates } from './api/live-updates'
@@ -13,6 +16,8 @@ await loadServerInfo()
 startLiveUpdates()
 createRoot(document.getElementById('app')!).render(
   <QueryClientProvider client={queryClient}>
-    <App />
+    <Router base={basePath}>
+      <App />
+    </Router>
   </QueryClientProvider>,
 )

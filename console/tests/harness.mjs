@@ -6,8 +6,10 @@ import { execFileSync, spawn } from 'node:child_process'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { after, afterEach, before } from 'node:test'
 import { chromium } from 'playwright-core'
+import { addConditionHelpers } from './conditions.mjs'
+import { startProxy } from './proxy.mjs'
 
-const binary = new URL('../../bin/tutti', import.meta.url).pathname
+const binary = process.env.BINARY ?? new URL('../../bin/tutti', import.meta.url).pathname
 
 export const sandbox = () => (process.getuid?.() === 0 ? ['--no-sandbox'] : [])
 
@@ -59,13 +61,16 @@ const logRequest = (method, url) =>
 
 // setUpConsole registers the test hooks. prepare seeds the cluster before the first test.
 export function setUpConsole(prepare = async () => {}, ...settings) {
-  const s = { errors: [] }
+  const s = { errors: [], allowedStatuses: [] }
+  if (settings.includes('--admin')) s.credentials = settings[settings.indexOf('--admin') + 1]
+  addConditionHelpers(s)
   before(async () => {
     s.server = await serve(...settings)
-    s.url = s.server.url
+    if (process.env.DIST || s.prefix) s.proxy = await startProxy(s.server.url, s.prefix)
+    s.url = (s.proxy ?? s.server).url
     s.browser = await chromium.launch({ executablePath: browser(), args: sandbox() })
     const context = await s.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-GB' })
-    context.setDefaultTimeout(60_000) // allows for a busy machine
+    context.setDefaultTimeout(Number(process.env.TIMEOUT ?? 60_000)) // allows for a busy machine
     s.page = await context.newPage()
     s.page.on('console', (m) => m.type() === 'error' && s.errors.push(m.text()))
     s.page.on('request', (r) => logRequest(r.method(), r.url()))
@@ -73,7 +78,7 @@ export function setUpConsole(prepare = async () => {}, ...settings) {
     s.page.on(
       'request',
       (r) =>
-        new URL(r.url()).origin !== s.url && /^http/.test(r.url()) && s.errors.push(`external request to ${r.url()}`),
+        !r.url().startsWith(s.url + '/') && /^http/.test(r.url()) && s.errors.push(`external request to ${r.url()}`),
     )
     trackRequests(s)
     if (process.env.KEYS) replaceClicksWithKeys(s)
@@ -83,10 +88,13 @@ export function setUpConsole(prepare = async () => {}, ...settings) {
     // With PICTURES=directory, a screenshot is saved after each test.
     if (process.env.PICTURES)
       await s.page?.screenshot({ path: `${process.env.PICTURES}/${t.name.replace(/\W+/g, '-')}.png` })
-    assert.deepEqual(s.errors.splice(0), [], 'the page logged errors')
+    const allowed = s.allowedStatuses.splice(0)
+    const errors = s.errors.splice(0).filter((text) => !allowed.some((status) => text.includes(`status of ${status}`)))
+    assert.deepEqual(errors, [], 'the page logged errors')
   })
   after(async () => {
     await s.browser?.close()
+    s.proxy?.stop()
     s.server?.stop()
   })
 

@@ -43,7 +43,7 @@ test('hides actions that the user has no permission for', async () => {
   await logIn('mia')
   assert.deepEqual(
     (await areas()).map((a) => a.replace(/[\d+]/g, '')),
-    ['Dashboard', 'Processes', 'Incidents'],
+    ['Dashboard', 'Processes', 'Instances', 'Incidents'],
   )
   await s.open('/processes/order')
   await s.page.getByText('R-1').click()

@@ -1,7 +1,7 @@
 import { readJson, toJson } from '../lib/json'
 import type { components, operations } from './contract'
 import { routes } from './routes'
-import { consoleHeaders, requireLogin } from './session'
+import { fetchFromServer, requireLogin } from './session'
 
 // Schemas holds the types generated from the OpenAPI schemas, by name.
 export type Schemas = components['schemas']
@@ -10,7 +10,7 @@ export type Operation = keyof operations & keyof typeof routes
 
 // Json extracts the JSON content type of an OpenAPI request or response.
 type Json<T> = T extends { content: { 'application/json': infer A } } ? A : never
-type BodyOf<O extends Operation> = operations[O] extends { requestBody?: infer B } ? Json<NonNullable<B>> : never
+export type BodyOf<O extends Operation> = operations[O] extends { requestBody?: infer B } ? Json<NonNullable<B>> : never
 // PathOf is the type of an operation's path parameters.
 type PathOf<O extends Operation> = operations[O] extends { parameters: { path: infer P } } ? P : never
 export type ResponseOf<O extends Operation> = operations[O] extends { responses: { 200: infer A } }
@@ -47,28 +47,38 @@ export async function callApi<O extends Operation>(
   )
   const isFormData = request.body instanceof FormData
   const search = request.query ? '?' + new URLSearchParams(request.query) : ''
-  let response: Response
-  try {
-    response = await fetch(base + path + search, {
+  const response = await send(
+    base + path + search,
+    {
       method,
       signal,
-      headers:
-        isFormData || method === 'GET' ? consoleHeaders : { ...consoleHeaders, 'Content-Type': 'application/json' },
+      headers: isFormData || method === 'GET' ? {} : { 'Content-Type': 'application/json' },
       body: isFormData
         ? (request.body as FormData)
         : method === 'GET' || method === 'DELETE'
           ? undefined
           : toJson(request.body ?? {}),
-    })
-  } catch (failure) {
-    if (signal?.aborted) throw failure
-    throw new ApiError(0, 'The server cannot be reached.')
-  }
-  if (response.status === 401 && operation !== 'getAuthentication') requireLogin()
-  if (!response.ok) throw await readApiError(response)
+    },
+    operation !== 'getAuthentication',
+  )
   if (response.status === 204) return undefined as ResponseOf<O>
   const contentType = response.headers.get('Content-Type') ?? ''
   return (contentType.includes('json') ? await readJson(response) : await response.text()) as ResponseOf<O>
+}
+
+// getConsoleJson reads one of the /console/ routes, which are not part of the public API. A body is sent with POST.
+export async function getConsoleJson<T>(path: string, signal?: AbortSignal, body?: object): Promise<T> {
+  return readJson(await send(path, { signal, ...(body && { method: 'POST', body: toJson(body) }) }))
+}
+
+// send returns a successful response or throws an ApiError.
+async function send(path: string, init: RequestInit, needsLogin = true): Promise<Response> {
+  const response = await fetchFromServer(path, init).catch((failure) => {
+    throw init.signal?.aborted ? failure : new ApiError(0, 'The server cannot be reached.')
+  })
+  if (response.status === 401 && needsLogin) requireLogin()
+  if (!response.ok) throw await readApiError(response)
+  return response
 }
 
 export async function readApiError(response: Response): Promise<ApiError> {

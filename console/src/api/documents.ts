@@ -1,3 +1,4 @@
+import { basePath } from '../lib/base-path'
 import { mapScalars, toJson } from '../lib/json'
 import { callApi, type Schemas } from './client'
 
@@ -13,7 +14,7 @@ export const findDocuments = (variables: Record<string, unknown>) =>
 
 export const documentUrl = ({ documentId, contentHash, storeId }: Partial<Reference>) => {
   const query = new URLSearchParams({ ...(contentHash && { contentHash }), ...(storeId && { storeId }) })
-  return `${location.origin}/v2/documents/${encodeURIComponent(documentId ?? '')}?${query}`
+  return `${location.origin}${basePath}/v2/documents/${encodeURIComponent(documentId ?? '')}?${query}`
 }
 
 // Uploads are cached so that resubmitting a form does not upload its files twice.

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
+import { getConsoleJson } from './client'
 import { serverInfo } from './server-info'
-import { getConsoleJson } from './session'
 
 // IdleJobs summarizes the jobs of a type that no worker activates.
 export interface IdleJobs {
@@ -17,7 +17,7 @@ export interface IdleJobs {
 export function useIdleJobs(): IdleJobs[] {
   const { data } = useQuery<IdleJobs[]>({
     queryKey: ['live', 'idle'],
-    queryFn: ({ signal }) => getConsoleJson('/console/idle', signal),
+    queryFn: ({ signal }) => getConsoleJson('/console/idle-jobs', signal),
     enabled: serverInfo.hasConsoleRoutes,
     refetchInterval: 15_000,
   })

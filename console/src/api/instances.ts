@@ -1,67 +1,56 @@
-import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { isLosslessNumber } from 'lossless-json'
-import { useMemo, useState } from 'react'
-import { parseJson, toJson } from '../lib/json'
+import { useMemo } from 'react'
+import { parseJson } from '../lib/json'
 import { callApi, type Schemas } from './client'
+import { useList } from './list'
 import { useApi } from './query'
+import { useTenant } from './tenant'
 
 export type Instance = Schemas['ProcessInstanceResult']
 // Fields is the filter of a process instance search.
 type Fields = Schemas['ProcessInstanceFilter']
-export type Sort = {
-  field: 'startDate' | 'endDate' | 'businessId' | 'state' | 'processInstanceKey' | 'processDefinitionName'
-  order: 'ASC' | 'DESC'
-}
 
-const pageSize = 100
-const maxCachedPages = 10
-
-// useInstances pages through the matching instances. To keep rows from moving, instances that start later are only
-// counted until showNewer is called.
-export function useInstances(filter: Fields, sort: Sort) {
-  const queryId = toJson([filter, sort])
-  const [refreshCount, setRefreshCount] = useState(0)
-  const snapshotTime = useMemo(() => new Date().toISOString(), [queryId, refreshCount])
-  const usesSnapshot = sort.field === 'startDate' && sort.order === 'DESC' && !filter.startDate
-  const snapshotFilter = usesSnapshot ? { ...filter, startDate: { $lte: snapshotTime } } : filter
-  const list = useInfiniteQuery({
-    queryKey: ['live', 'searchProcessInstances', 'pages', snapshotFilter, sort],
-    queryFn: ({ pageParam, signal }) =>
-      callApi(
-        'searchProcessInstances',
-        {
-          body: {
-            filter: snapshotFilter,
-            sort: [sort],
-            page: pageParam ? { limit: pageSize, after: pageParam } : { limit: pageSize },
-          },
-        },
-        signal,
-      ),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.items.length === pageSize ? (last.page.endCursor ?? undefined) : undefined),
-    maxPages: maxCachedPages,
-    placeholderData: keepPreviousData,
+// useInstances lists the matching instances. To keep rows from moving, instances that start later are only counted
+// until showNewer is called. The limit is the start of the newest instance, so it depends on no clock.
+export function useInstances(filter: Fields | undefined, filterError?: string) {
+  const sort = [{ field: 'startDate' as const, order: 'DESC' as const }]
+  const snapshot = useQuery({
+    queryKey: ['snapshot', useTenant(), filter],
+    queryFn: ({ signal }) => callApi('searchProcessInstances', { body: { sort, page: { limit: 1 } } }, signal),
+    gcTime: 0,
+  })
+  const newest = filter && !filter.startDate ? snapshot.data?.items[0]?.startDate : undefined
+  const snapshotFilter: Fields = { ...filter, ...(newest && { startDate: { $lte: newest } }) }
+  const list = useList('searchProcessInstances', {
+    filter: snapshotFilter,
+    filterError,
+    sort,
+    enabled: !!filter && !!snapshot.data,
   })
   const newer = useApi(
     'searchProcessInstances',
-    { body: { filter: { ...filter, startDate: { $gt: snapshotTime } }, page: { limit: 1 } } },
-    { enabled: usesSnapshot },
+    { body: { filter: { ...filter, startDate: { $gt: newest } }, page: { limit: 1 } } },
+    { enabled: !!newest && !filterError, discardPrevious: true },
   )
-  const items = useMemo(() => list.data?.pages.flatMap((p) => p.items) ?? [], [list.data])
-  const page = list.data?.pages[0]?.page
   return {
-    items,
-    filter: snapshotFilter, // matches exactly the instances counted in total
-    total: page?.totalItems ?? 0,
-    hasMore: page?.hasMoreTotalItems ?? false,
-    isLoaded: !!page,
-    failure: list.error,
-    isStale: list.isPlaceholderData,
-    newer: usesSnapshot ? (newer.data?.page.totalItems ?? 0) : 0,
-    showNewer: () => setRefreshCount(refreshCount + 1),
-    loadNextPage: () => list.hasNextPage && !list.isFetchingNextPage && void list.fetchNextPage(),
+    ...list,
+    ...(snapshot.error && { error: snapshot.error, refetch: snapshot.refetch }),
+    filter: snapshotFilter, // matches exactly the instances counted in the total
+    newer: newer.data?.page,
+    showNewer: () => void snapshot.refetch(),
   }
+}
+
+// useInstancesOf returns the process instances that up to 1,000 items belong to, by key.
+export function useInstancesOf(items: { processInstanceKey?: string | null }[]): Record<string, Instance | undefined> {
+  const keys = [...new Set(items.flatMap((i) => i.processInstanceKey ?? []))].sort()
+  const { data } = useApi(
+    'searchProcessInstances',
+    { body: { filter: { processInstanceKey: { $in: keys } }, page: { limit: keys.length } } },
+    { enabled: keys.length > 0 },
+  )
+  return Object.fromEntries(data?.items.map((i) => [i.processInstanceKey, i]) ?? [])
 }
 
 // useVariableColumns loads the named variables in one request. It returns their JSON by instance key and name.
@@ -101,7 +90,6 @@ export function formatCellValue(json: string | undefined, digits = 0): string {
     return json // truncated by the server
   }
 }
-// InstanceSelection is a filter for selected instances, with the number of matches.
 
 // InstanceSelection describes the process instances that a batch operation applies to.
 export interface InstanceSelection {

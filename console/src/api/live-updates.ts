@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react'
+import { basePath, withBasePath } from '../lib/base-path'
 import { createEmitter } from '../lib/emitter'
 import { parseJson, toJson } from '../lib/json'
 import { queryClient } from './query'
@@ -27,6 +28,8 @@ let isRefreshing = false
 
 // isAffected reports whether a query must be refetched. A query for one instance depends only on that instance.
 function isAffected(queryKey: unknown, changes: Set<string> | 'all'): boolean {
+  // The incidents of an instance include those of the instances that it called.
+  if (toJson(queryKey).includes('searchProcessInstanceIncidents')) return true
   const match = changes !== 'all' && /"processInstanceKey":"(\d+)"/.exec(toJson(queryKey))
   return !match || (changes as Set<string>).has(match[1])
 }
@@ -54,7 +57,7 @@ export function startLiveUpdates() {
     setInterval(() => refresh(), 5000)
     return
   }
-  const channel = new BroadcastChannel('tutti')
+  const channel = new BroadcastChannel(`tutti${basePath}`)
   const handleEvent = (event: string, instances?: string[] | null) => {
     if (event === 'changed') refresh(instances)
     if (event === 'lost') setConnectionState('lost')
@@ -75,7 +78,7 @@ export function startLiveUpdates() {
   const ownEventStream = () =>
     new Promise<void>(() => {
       const connect = () => {
-        const events = new EventSource('/console/events')
+        const events = new EventSource(withBasePath('/console/events'))
         events.addEventListener('hello', () => broadcast('hello'))
         events.addEventListener('changed', (e) => broadcast('changed', parseJson(e.data).instances))
         events.onerror = () => {
@@ -86,6 +89,6 @@ export function startLiveUpdates() {
       }
       connect()
     })
-  if (navigator.locks) navigator.locks.request('tutti-events', ownEventStream)
+  if (navigator.locks) navigator.locks.request(`tutti-events${basePath}`, ownEventStream)
   else void ownEventStream() // Web Locks require a secure context
 }

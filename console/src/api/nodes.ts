@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { readJson } from '../lib/json'
 import { readApiError } from './client'
 import { can, serverInfo } from './server-info'
-import { consoleHeaders } from './session'
+import { fetchFromServer } from './session'
 
 // NodeStatus is the replication status of a node, which the topology API does not include.
 export interface NodeStatus {
@@ -24,7 +24,7 @@ export function useNodes(): NodeStatus[] {
   const { data } = useQuery<NodeStatus[]>({
     queryKey: ['live', 'nodes'],
     queryFn: async ({ signal }) => {
-      const response = await fetch(route, { signal, headers: consoleHeaders })
+      const response = await fetchFromServer(route, { signal })
       return response.ok ? readJson(response) : []
     },
     enabled: canTransferLeadership(),
@@ -38,7 +38,7 @@ export function useDiskSpace(): { free: number; full: boolean } | undefined {
   const { data } = useQuery<{ free: number; full: boolean }>({
     queryKey: ['live', 'room'],
     queryFn: async ({ signal }) => {
-      const response = await fetch('/console/info', { signal, headers: consoleHeaders })
+      const response = await fetchFromServer('/console/info', { signal })
       return response.ok ? readJson(response) : { free: 0, full: false }
     },
     enabled: !!serverInfo.data,
@@ -49,6 +49,6 @@ export function useDiskSpace(): { free: number; full: boolean } | undefined {
 
 // transferLeadership makes a node the leader of a partition.
 export async function transferLeadership({ node, partition }: { node: number; partition: number }) {
-  const response = await fetch(`${route}/${node}/partitions/${partition}`, { method: 'POST', headers: consoleHeaders })
+  const response = await fetchFromServer(`${route}/${node}/partitions/${partition}`, { method: 'POST' })
   if (!response.ok) throw await readApiError(response)
 }

@@ -8,6 +8,8 @@ export const queryClient = new QueryClient({
     queries: {
       staleTime: Infinity, // live-updates.ts invalidates queries
       refetchOnWindowFocus: false,
+      networkMode: 'always', // an offline browser must show a failure, and can still reach a local server
+      retryDelay: (count) => 250 * 2 ** count,
       retry: (count, failure) =>
         count < 3 && failure instanceof ApiError && (failure.status === 503 || failure.status === 0),
     },

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { readJson, toJson } from '../lib/json'
 import { readApiError } from './client'
 import { serverInfo } from './server-info'
-import { consoleHeaders } from './session'
+import { fetchFromServer } from './session'
 
 // SavedFilter is a named console URL that the server stores for the user.
 export interface SavedFilter {
@@ -11,13 +11,13 @@ export interface SavedFilter {
 }
 
 // route is the console's endpoint for saved filters.
-const route = '/console/views'
+const route = '/console/saved-filters'
 
 // send writes or deletes the named saved filter. It throws if the request fails.
 async function send(method: string, name: string, body?: object) {
-  const response = await fetch(`${route}/${encodeURIComponent(name)}`, {
+  const response = await fetchFromServer(`${route}/${encodeURIComponent(name)}`, {
     method,
-    headers: { ...consoleHeaders, 'Content-Type': 'application/json' },
+    headers: { 'Content-Type': 'application/json' },
     body: body && toJson(body),
   })
   if (!response.ok) throw await readApiError(response)
@@ -30,7 +30,7 @@ export function useSavedFilters(): SavedFilter[] {
   const { data } = useQuery<SavedFilter[]>({
     queryKey: ['live', 'views'],
     queryFn: async ({ signal }) => {
-      const response = await fetch(route, { signal, headers: consoleHeaders })
+      const response = await fetchFromServer(route, { signal })
       return response.ok ? readJson(response) : []
     },
     enabled: serverInfo.hasConsoleRoutes,

@@ -1,7 +1,9 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { readJson } from '../lib/json'
+import { useQuery } from '@tanstack/react-query'
+import { serverNow } from '../lib/clock'
+import { period } from '../lib/period'
+import { getConsoleJson } from './client'
 import { serverInfo } from './server-info'
-import { consoleHeaders } from './session'
+import { useTenant } from './tenant'
 
 // Counts holds the numbers of started instances, ended instances and incidents per time slot.
 export interface Counts {
@@ -18,21 +20,18 @@ export interface Series {
   processes: (Counts & { id: string; tenant: string })[]
 }
 
-const emptySeries: Series = { from: 0, slot: 30_000, complete: true, processes: [] }
-
-// useSeries returns the activity of the last hour. It polls so that the time window keeps advancing.
-export function useSeries(): Series {
-  const { data } = useQuery<Series>({
-    queryKey: ['live', 'series'],
-    queryFn: async ({ signal }) => {
-      const response = await fetch('/console/series', { signal, headers: consoleHeaders })
-      return response.ok ? readJson(response) : emptySeries
-    },
+// useSeries returns the activity in the selected period. It polls so that the time window keeps advancing. Periods over
+// an hour are not cached by the server, so they get no live updates.
+export function useSeries(): Series & { isKnown: boolean; error: Error | null } {
+  const hours = +period.useValue()
+  const { data, error } = useQuery<Series>({
+    queryKey: [hours > 1 ? 'polled' : 'live', 'activity', hours, useTenant()],
+    queryFn: ({ signal }) => getConsoleJson(`/console/activity${hours > 1 ? `?hours=${hours}` : ''}`, signal),
     enabled: serverInfo.hasConsoleRoutes,
-    refetchInterval: (query) => (query.state.data?.complete === false ? 500 : 10_000),
-    placeholderData: keepPreviousData,
+    refetchInterval: (query) => (query.state.data?.complete === false ? 500 : hours > 1 ? 60_000 : 10_000),
   })
-  return data ?? { ...emptySeries, from: Date.now() - 3_600_000 }
+  const empty = { from: serverNow() - hours * 3_600_000, slot: hours * 30_000, complete: false, processes: [] }
+  return { ...(data ?? empty), isKnown: !!data && !error, error }
 }
 
 export const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0)

@@ -1,6 +1,7 @@
+import { setServerTime } from '../lib/clock'
 import { readJson } from '../lib/json'
 import type { Operation } from './client'
-import { consoleHeaders, requireLogin, setSessionUser } from './session'
+import { fetchFromServer, requireLogin, setSessionUser } from './session'
 import { setUserTenants } from './tenant'
 
 // ServerInfo describes the server. Users without full read access, and servers other than Tutti, get the defaults.
@@ -19,12 +20,20 @@ let deniedOperations = new Set<Operation>()
 
 export async function loadServerInfo() {
   const get = async (path: string) => {
-    const response = await fetch(path, { headers: consoleHeaders }).catch(() => null)
+    const response = await fetchFromServer(path).catch(() => null)
     if (response?.status === 401) requireLogin()
     return response?.ok && response.headers.get('Content-Type')?.includes('json') ? readJson(response) : undefined
   }
-  const permissions = await get('/console/rights')
-  const info = permissions?.seesAll ? await get('/console/info') : undefined
+  const syncClock = async () => {
+    const time = await get('/console/clock')
+    if (typeof time === 'number') setServerTime(time)
+  }
+  const permissions = await get('/console/permissions')
+  if (permissions) setInterval(syncClock, 60_000)
+  const [info] = await Promise.all([
+    permissions?.canReadAll ? get('/console/info') : undefined,
+    permissions && syncClock(),
+  ])
   serverInfo = { ...serverInfo, ...info, hasConsoleRoutes: !!permissions }
   deniedOperations = new Set(permissions?.denied ?? [])
   if (permissions) setSessionUser(permissions.user)

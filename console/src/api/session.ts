@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from 'react'
+import { withBasePath } from '../lib/base-path'
 import { createEmitter } from '../lib/emitter'
-import { parseJson, readJson, toJson } from '../lib/json'
+import { parseJson, toJson } from '../lib/json'
 
 // The session is stored on the server and identified by an HttpOnly cookie.
 let isLoginRequired = false
@@ -32,9 +33,8 @@ export const isLoggedIn = () => !!user
 
 // logIn reloads the page on success. Otherwise it returns an error message.
 export async function logIn(username: string, password: string): Promise<string | undefined> {
-  const response = await fetch('/console/login', {
+  const response = await fetchFromServer('/console/login', {
     method: 'POST',
-    headers: consoleHeaders,
     body: toJson({ username, password }),
   }).catch(() => null)
   if (!response) return 'The server cannot be reached.'
@@ -51,17 +51,14 @@ export async function logIn(username: string, password: string): Promise<string 
 }
 
 export async function logOut() {
-  await fetch('/console/logout', { method: 'POST', headers: consoleHeaders })
+  await fetchFromServer('/console/logout', { method: 'POST' })
   for (const key of Object.keys(localStorage)) if (/^(draft|model|logged)-/.test(key)) localStorage.removeItem(key)
-  location.href = '/'
+  location.href = withBasePath('/')
 }
 
 // consoleHeaders are sent with every request. X-Requested-With prevents the browser's login prompt on a 401.
 export const consoleHeaders: Record<string, string> = { 'X-Requested-With': 'console' }
 
-// getConsoleJson fetches one of the /console/ routes, which are not part of the public API.
-export async function getConsoleJson<T>(path: string, signal: AbortSignal): Promise<T> {
-  const response = await fetch(path, { signal, headers: consoleHeaders })
-  if (!response.ok) throw new Error(await response.text())
-  return readJson(response)
-}
+// fetchFromServer sends a request with the console's headers to a path below the base path.
+export const fetchFromServer = (path: string, init: RequestInit = {}) =>
+  fetch(withBasePath(path), { ...init, headers: { ...consoleHeaders, ...init.headers } })

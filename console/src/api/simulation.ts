@@ -1,16 +1,17 @@
+import { serverNow } from '../lib/clock'
 import { readJson } from '../lib/json'
 import { ApiError, type ApiRequest, callApi, type Operation, type ResponseOf } from './client'
 import { deploy } from './deployments'
 import { serverInfo } from './server-info'
-import { consoleHeaders } from './session'
+import { fetchFromServer } from './session'
 
 // SimulationCluster is a temporary in-memory cluster on the server. Its clock is pinned.
 export class SimulationCluster {
-  clock = Date.now()
+  clock = serverNow()
   private constructor(private readonly baseUrl: string) {}
 
   static async open(): Promise<SimulationCluster> {
-    const response = await fetch('/console/simulations', { method: 'POST', headers: consoleHeaders })
+    const response = await fetchFromServer('/console/simulations', { method: 'POST' })
     if (!response.ok) throw new ApiError(response.status, await response.text())
     return new SimulationCluster(`/console/simulations/${(await readJson(response)).id}`)
   }
@@ -27,13 +28,13 @@ export class SimulationCluster {
 
   // waitIdle waits until the cluster is idle and returns the due time of the next timer, if any.
   async waitIdle(): Promise<number | undefined> {
-    const response = await fetch(this.baseUrl + '/idle', { headers: consoleHeaders })
+    const response = await fetchFromServer(this.baseUrl + '/idle')
     if (!response.ok) throw new ApiError(response.status, await response.text())
     return (await readJson(response)).due || undefined
   }
 
   close() {
-    void fetch(this.baseUrl, { method: 'DELETE', keepalive: true, headers: consoleHeaders }).catch(() => {})
+    void fetchFromServer(this.baseUrl, { method: 'DELETE', keepalive: true }).catch(() => {})
   }
 }
 

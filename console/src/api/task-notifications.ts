@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react'
+import { withBasePath } from '../lib/base-path'
 import { createEmitter } from '../lib/emitter'
 import { callApi } from './client'
 import { getLocalUsername } from './current-user'
@@ -70,7 +71,8 @@ export async function notifyOfNewTasks() {
       const tasks = await loadOpenTasks()
       const newTasks = seenTaskKeys ? tasks.filter((t) => !seenTaskKeys!.has(t.userTaskKey)) : []
       seenTaskKeys = new Set(tasks.map((t) => t.userTaskKey))
-      if (document.hidden || !location.pathname.startsWith('/tasks')) newTasks.slice(0, 3).forEach(showNotification)
+      if (document.hidden || !location.pathname.startsWith(withBasePath('/tasks')))
+        newTasks.slice(0, 3).forEach(showNotification)
       await new Promise((resolve) => setTimeout(resolve, 1000)) // rate limit
     } while (needsRecheck)
   } catch {
@@ -87,6 +89,6 @@ function showNotification(task: Task) {
   })
   notification.onclick = () => {
     window.focus()
-    location.assign(`/tasks/${task.userTaskKey}`)
+    location.assign(withBasePath(`/tasks/${task.userTaskKey}`))
   }
 }

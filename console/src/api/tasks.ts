@@ -1,4 +1,6 @@
 import { useMemo } from 'react'
+import { serverNow } from '../lib/clock'
+import { startOfDay } from '../lib/time-zone'
 import type { Schemas } from './client'
 import type { CurrentUser } from './current-user'
 import type { Instance } from './instances'
@@ -50,8 +52,8 @@ export function useTaskInstances(tasks: Task[]): Record<string, Instance> {
 const day = 86_400_000
 
 // groupByDueDate returns labeled groups of tasks and omits empty groups.
-export function groupByDueDate(tasks: Task[], now = new Date()): [string, Task[]][] {
-  const midnight = new Date(now).setHours(24, 0, 0, 0)
+export function groupByDueDate(tasks: Task[], now = new Date(serverNow())): [string, Task[]][] {
+  const midnight = startOfDay(+now, 1)
   const groups: [string, Task[]][] = [
     ['Overdue', []],
     ['Today', []],

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
+import { getConsoleJson } from './client'
 import { serverInfo } from './server-info'
-import { getConsoleJson } from './session'
 
 export interface PendingTimer {
   element: string // ID of the timer event

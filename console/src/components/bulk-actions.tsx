@@ -2,12 +2,14 @@ import { useState } from 'react'
 import { callApi, type Schemas } from '../api/client'
 import { withState } from '../api/instance-filter'
 import type { InstanceSelection } from '../api/instances'
+import { countMatches } from '../api/list'
 import type { Model } from '../api/process-model'
-import { useApi, useCommand } from '../api/query'
+import { useApi } from '../api/query'
 import { can } from '../api/server-info'
 import { useMigrationTargets } from '../api/versions'
-import { plural } from '../lib/format'
-import { ConfirmDialog } from './confirm'
+import { describeMatches } from '../lib/format'
+import { confirmAction } from './confirm'
+
 import { MigrateDialog } from './migrate-dialog'
 import { MoveDialog } from './move-dialog'
 import { canRetryAll, confirmRetryAll } from './retry'
@@ -23,90 +25,104 @@ function useSelectionInState(filter: Filter, state: string, noun: string): Insta
     { enabled: !!narrowed, discardPrevious: true },
   ).data?.page
   if (!narrowed || !page?.totalItems) return
-  const label = (page.hasMoreTotalItems ? 'more than ' : '') + plural(page.totalItems, noun)
-  return { filter: narrowed, count: page.totalItems, label }
+  return { filter: narrowed, count: page.totalItems, label: describeMatches(page, noun) }
 }
 
 interface BulkActionsProps {
   filter: Filter // matches the selected instances
-  countLabel: string
+
   noun: string
   definition?: { key: string; id: string; model: Model } // set if all instances have the same version
   onDone: () => void
 }
 
-// BulkActions shows the batch operations that apply to the selected instances.
-export function BulkActions({ filter, countLabel, noun, definition, onDone }: BulkActionsProps) {
-  const [dialog, setDialog] = useState<'cancel' | 'delete' | 'move' | 'version'>()
+// filterActions lists the batch operations that need only a filter, with the state of the instances they apply to.
+const filterActions = [
+  {
+    verb: 'Cancel',
+    progress: 'Canceling',
+    state: 'active',
+    operation: 'cancelProcessInstancesBatchOperation',
+    tone: 'danger',
+    effect:
+      'Each instance is terminated immediately, including called instances. The history is kept. ' +
+      'A called instance is canceled only together with its root instance.',
+  },
+  {
+    verb: 'Delete',
+    progress: 'Deleting',
+    state: 'finished',
+    operation: 'deleteProcessInstancesBatchOperation',
+    tone: 'danger',
+    effect: 'Each instance is removed from the history, with variables, tasks and incidents. This cannot be undone.',
+  },
+] as const
+
+function FilterActionButton({
+  action,
+  filter,
+  noun,
+  onDone,
+}: BulkActionsProps & { action: (typeof filterActions)[number] }) {
+  const narrowed = useSelectionInState(filter, action.state, noun)?.filter
+  const confirm = () =>
+    confirmAction({
+      noun,
+      count: () => countMatches('searchProcessInstances', narrowed!),
+      describe: (target) => ({
+        action: `${action.verb} ${target}`,
+        effect: action.effect,
+        success: `${action.progress} ${target}.`,
+        async run() {
+          const batch = await callApi(action.operation, { body: { filter: narrowed! } })
+          onDone()
+          return batch
+        },
+      }),
+    })
+  return (
+    <button className={`btn small ${action.tone}`} disabled={!narrowed} onClick={confirm}>
+      {action.verb}
+    </button>
+  )
+}
+
+// BulkActions shows the batch operations for the selected instances. One that does not apply is disabled rather than
+// hidden, so that the buttons do not move.
+export function BulkActions(props: BulkActionsProps) {
+  const { filter, noun, definition, onDone } = props
+  const [dialog, setDialog] = useState<'move' | 'version'>()
   const withIncident = useSelectionInState(filter, 'incident', noun)
   const running = useSelectionInState(filter, 'active', noun)
-  const ended = useSelectionInState(filter, 'finished', noun)
-  const done = (text: string) => {
-    setDialog(undefined)
-    onDone()
-    return text
-  }
   const close = () => setDialog(undefined)
-  const cancel = useCommand(
-    () => callApi('cancelProcessInstancesBatchOperation', { body: { filter: running!.filter } }),
-    () => done(`Canceling ${running!.label}.`),
-  )
-  const remove = useCommand(
-    () => callApi('deleteProcessInstancesBatchOperation', { body: { filter: ended!.filter } }),
-    () => done(`Deleting ${ended!.label}.`),
-  )
   const migrationTargets = useMigrationTargets(definition?.id, definition?.key)
   return (
     <>
-      <span>{countLabel} selected</span>
-      {withIncident && canRetryAll() && (
-        <button className="btn small" onClick={() => confirmRetryAll(withIncident.filter, noun, onDone)}>
+      {canRetryAll() && (
+        <button
+          className="btn small"
+          disabled={!withIncident}
+          onClick={() => confirmRetryAll(withIncident!.filter, noun, onDone)}
+        >
           Retry
         </button>
       )}
-      {running && definition && can('modifyProcessInstancesBatchOperation') && (
-        <button className="btn small" onClick={() => setDialog('move')}>
+      {definition && can('modifyProcessInstancesBatchOperation') && (
+        <button className="btn small" disabled={!running} onClick={() => setDialog('move')}>
           Move
         </button>
       )}
-      {running && migrationTargets.length > 0 && can('migrateProcessInstancesBatchOperation') && (
-        <button className="btn small" onClick={() => setDialog('version')}>
+      {definition && can('migrateProcessInstancesBatchOperation') && (
+        <button
+          className="btn small"
+          disabled={!running || !migrationTargets.length}
+          onClick={() => setDialog('version')}
+        >
           Migrate
         </button>
       )}
-      {running && can('cancelProcessInstancesBatchOperation') && (
-        <button className="btn small danger" onClick={() => setDialog('cancel')}>
-          Cancel
-        </button>
-      )}
-      {ended && can('deleteProcessInstancesBatchOperation') && (
-        <button className="btn small danger" onClick={() => setDialog('delete')}>
-          Delete
-        </button>
-      )}
-      {dialog === 'cancel' && running && (
-        <ConfirmDialog
-          title={`Cancel ${running.label}?`}
-          confirmLabel={`Cancel ${running.label}`}
-          busy={cancel.isPending}
-          onConfirm={() => cancel.mutate()}
-          onClose={close}
-        >
-          {running.count === 1 ? 'The instance is' : 'The instances are'} terminated immediately, including called
-          instances. The history is kept. A called instance is canceled only together with its root instance.
-        </ConfirmDialog>
-      )}
-      {dialog === 'delete' && ended && (
-        <ConfirmDialog
-          title={`Delete ${ended.label}?`}
-          confirmLabel={`Delete ${ended.label}`}
-          busy={remove.isPending}
-          onConfirm={() => remove.mutate()}
-          onClose={close}
-        >
-          {ended.count === 1 ? 'The instance is' : 'The instances are'} removed from the history, with variables, tasks
-          and incidents. This cannot be undone.
-        </ConfirmDialog>
+      {filterActions.map(
+        (action) => can(action.operation) && <FilterActionButton key={action.verb} action={action} {...props} />,
       )}
       {dialog === 'move' && running && definition && (
         <MoveDialog

@@ -1,4 +1,11 @@
-export function Checkbox({ checked, label, onChange }: { checked: boolean; label: string; onChange: () => void }) {
+interface CheckboxProps {
+  checked: boolean
+  label: string
+  disabled?: boolean
+  onChange: () => void
+}
+
+export function Checkbox({ checked, label, disabled, onChange }: CheckboxProps) {
   return (
     <button
       type="button"
@@ -6,6 +13,7 @@ export function Checkbox({ checked, label, onChange }: { checked: boolean; label
       aria-checked={checked}
       aria-label={label}
       className={checked ? 'checkbox on' : 'checkbox'}
+      disabled={disabled}
       onClick={onChange}
     />
   )

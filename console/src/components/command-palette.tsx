@@ -1,12 +1,15 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
+import { containsText } from '../api/filter-conditions'
 import type { Instance } from '../api/instances'
 import { useApi } from '../api/query'
 import { useSavedFilters } from '../api/saved-filters'
 import { can, serverInfo } from '../api/server-info'
 import { tenantQuery } from '../api/tenant'
+import { withBasePath } from '../lib/base-path'
 import { formatDateTime } from '../lib/format'
 import { toJson } from '../lib/json'
+import { useDebounced } from '../lib/use-debounced'
 import { pickFilesToDeploy } from './deploy-dialog'
 import { instanceStatus } from './instance-state'
 import { visibleNavItems } from './navigation'
@@ -20,9 +23,6 @@ interface PaletteItem {
   icon: 'do' | 'model' | 'error' | 'run' | 'done' | 'wait'
   run: (inNewTab: boolean) => void
 }
-
-// debounceMs is the delay between the last keystroke and the search.
-const debounceMs = 120
 
 // CommandPalette searches page actions, instances, tasks and processes.
 export function CommandPalette() {
@@ -178,22 +178,13 @@ function Highlight({ text, query }: { text: string; query: string }) {
   )
 }
 
-function useDebounced(text: string) {
-  const [debounced, set] = useState(text)
-  useEffect(() => {
-    const timer = setTimeout(() => set(text), debounceMs)
-    return () => clearTimeout(timer)
-  }, [text])
-  return debounced
-}
-
 function usePaletteItems(typed: string, actions: Action[]): PaletteItem[] {
   const [, navigate] = useLocation()
   const text = useDebounced(typed)
-  const to = (path: string) => (inNewTab: boolean) => void (inNewTab ? window.open(path) : navigate(path))
+  const to = (path: string) => (inNewTab: boolean) => void (inNewTab ? window.open(withBasePath(path)) : navigate(path))
   const isKey = /^\d{10,19}$/.test(text)
   const page = { limit: 5 }
-  const like = { $like: `*${text.replace(/[\\*?]/g, '\\$&')}*` }
+  const like = containsText(text)
   const enabled = text.length > 1
   const sort = [{ field: 'startDate' as const, order: 'DESC' as const }]
   const byId = useApi(
@@ -229,7 +220,7 @@ function usePaletteItems(typed: string, actions: Action[]): PaletteItem[] {
     ...actions.map((a) => ({ text: a.text, note: a.note ?? '', run: a.run })),
     ...(can('createDeployment') ? [{ text: 'Deploy files', note: 'BPMN, DMN and forms', run: pickFilesToDeploy }] : []),
     ...views.map((v) => ({ text: v.name, note: 'saved filter', run: to(v.address) })),
-    ...(can('searchBatchOperations') ? [{ text: 'Go to Batch operations', note: '', run: to('/batches') }] : []),
+
     ...(serverInfo.hasConsoleRoutes
       ? [{ text: 'Read the documentation', note: 'and the API reference', run: () => void window.open(docsUrl) }]
       : []),

@@ -1,65 +1,78 @@
-import { type ReactNode, useState } from 'react'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import { useCommand } from '../api/query'
+import { describeMatches, type Total } from '../lib/format'
 import { Dialog } from './dialog'
+import { QueryStatus } from './query-status'
 
 // Confirmation describes an action that runs after the user confirms it.
 interface Confirmation {
-  action: string // the label of the button and, with a question mark, the title
+  action: string // the label of the button
+  title?: string // defaults to the action with a question mark
   effect: string
   run: () => unknown
   success?: string
 }
 
+// BulkConfirmation describes an action on all matches of a filter.
+interface BulkConfirmation {
+  noun: string
+  count: () => Promise<Total> // asks the server, usually with countMatches
+  describe: (target: string) => Confirmation // target is like "3 orders" or "more than 10,000 orders"
+}
+
+type Pending = (Confirmation | BulkConfirmation) & { id: number }
+
 // show opens the dialog of the mounted ConfirmationHost.
-let show: (confirmation: Confirmation) => void
+let show: (confirmation: Pending) => void
+let nextId = 0
 
 // confirmAction runs an action after the user confirms it. Live updates of the page do not change its target.
-export const confirmAction = (confirmation: Confirmation) => show(confirmation)
+export const confirmAction = (confirmation: Confirmation | BulkConfirmation) => show({ ...confirmation, id: nextId++ })
 
 // ConfirmationHost renders the dialogs that confirmAction opens.
 export function ConfirmationHost() {
-  const [pending, setPending] = useState<Confirmation>()
+  const [pending, setPending] = useState<Pending>()
   show = setPending
-  const close = () => setPending(undefined)
-  const command = useCommand(async (confirmed: Confirmation) => {
-    close()
-    return confirmed.run()
-  }, pending?.success)
-  if (!pending) return null
-  return (
-    <Dialog title={`${pending.action}?`} onClose={close}>
-      <p>{pending.effect}</p>
-      <div className="dialog-actions">
-        <button className="btn primary" onClick={() => command.mutate(pending)}>
-          {pending.action}
-        </button>
-        <button className="btn" autoFocus onClick={close}>
-          Back
-        </button>
-      </div>
-    </Dialog>
-  )
+  const close = () => setPending((current) => (current === pending ? undefined : current))
+  return pending && <ConfirmDialog key={pending.id} pending={pending} onClose={close} />
 }
-interface ConfirmDialogProps {
-  title: string
-  confirmLabel: string
-  busy: boolean
-  onConfirm: () => void
-  onClose: () => void
-  children: ReactNode
-}
-// ConfirmDialog asks the user to confirm an irreversible action.
 
-export function ConfirmDialog({ title, confirmLabel, busy, onConfirm, onClose, children }: ConfirmDialogProps) {
+function ConfirmDialog({ pending, onClose }: { pending: Pending; onClose: () => void }) {
+  const isBulk = 'count' in pending
+  const count = useQuery({
+    queryKey: ['confirmation', pending.id],
+    queryFn: () => (pending as BulkConfirmation).count(),
+    enabled: isBulk,
+  })
+  const {
+    action,
+    title = `${action}?`,
+    effect,
+    run,
+    success,
+  } = isBulk ? pending.describe(describeMatches(count.data, pending.noun)) : pending
+  const command = useCommand(async () => {
+    try {
+      return await run()
+    } finally {
+      onClose()
+    }
+  }, success)
   return (
     <Dialog title={title} onClose={onClose}>
-      <p>{children}</p>
+      <p>{effect}</p>
+      {count.error && <QueryStatus query={count} subject="the number of matches" compact />}
       <div className="dialog-actions">
-        <button className="btn primary" disabled={busy} onClick={onConfirm}>
-          {confirmLabel}
-        </button>
         <button className="btn" autoFocus onClick={onClose}>
           Back
+        </button>
+        <button
+          className="btn primary"
+          disabled={command.isPending || (isBulk && !count.data?.totalItems)}
+          onClick={() => command.mutate()}
+        >
+          {action}
         </button>
       </div>
     </Dialog>

@@ -1,29 +1,27 @@
-import { type ReactNode, type RefObject, useId, useRef, useState } from 'react'
-import { compileFilter, parseInput, splitVariable, stateNames } from '../api/instance-filter'
+import { type RefObject, useId, useRef, useState } from 'react'
+import { splitVariable } from '../api/filter-conditions'
+import { compileTerms, parseCondition } from '../api/filter-model'
 import { useApi } from '../api/query'
 import { can } from '../api/server-info'
-import { findTimeRange, type Term, termKinds } from '../lib/filter-terms'
+import type { FilterState } from '../api/use-filter'
+import { serverNow } from '../lib/clock'
+import { findTimeRange, type Term } from '../lib/filter-terms'
 import { formatDateTime, formatTime } from '../lib/format'
 import { FilterPicker } from './filter-picker'
 
-interface FilterProps {
-  terms: Term[]
+interface FilterProps<F> {
+  state: FilterState<F>
   names?: Record<string, string> // element ID → name
-  onChange: (terms: Term[]) => void
 }
 
-// hint explains what to type in the filter box.
-const hint = 'Add a condition, such as state incident, started today or VARIABLE is VALUE'
-
 // labelOf returns the displayed name and value of a filter term.
-function labelOf({ kind, value }: Term, names: Record<string, string>): [string, string] {
-  const range =
-    (kind === 'started' || kind === 'ended') && value.includes(':') && findTimeRange([{ kind, value }], kind)
+function labelOf({ kind, value }: Term, names: Record<string, string>, picker?: string): [string, string] {
+  const range = picker === 'date' && value.includes(':') && findTimeRange([{ kind, value }], kind)
   if (range) {
-    const format = Date.now() - range.from < 86_400_000 ? formatTime : formatDateTime
+    const format = serverNow() - range.from < 86_400_000 ? formatTime : formatDateTime
     return [kind, `${format(range.from)} to ${format(range.to)}`]
   }
-  if (kind !== 'variable') return [kind, (kind === 'at' && names[value]) || value]
+  if (picker !== 'variable') return [kind, (kind === 'at' && names[value]) || value]
   const { name, operator, value: operand } = splitVariable(value)
   return [name, operator ? `${operator} ${operand}` : 'is set']
 }
@@ -44,34 +42,22 @@ function UnknownVariable({ name }: { name: string }) {
   )
 }
 
-// InvalidFilter replaces the instance list and its actions while the filter in the URL is invalid.
-export const InvalidFilter = ({ error, toolbar }: { error?: string; toolbar: ReactNode }) => (
-  <section className="card list" aria-label="Instances">
-    {toolbar}
-    <p className="empty" role="alert">
-      <b>The filter is invalid.</b>
-      {error}
-    </p>
-  </section>
-)
-
 // FilterBox shows the filter terms and parses new terms from typed text.
-export function FilterBox({ terms, names = {}, onChange }: FilterProps) {
+export function FilterBox<F>({ state: { model, terms, setTerms: onChange }, names = {} }: FilterProps<F>) {
   const [text, setText] = useState('')
   const list = useId()
   const box = useRef<HTMLInputElement>(null) as RefObject<HTMLInputElement>
   const [error, setError] = useState<string>()
   const [isPicking, setPicking] = useState(false)
   const append = (added: Term[]) => {
-    const { error } = compileFilter(added)
-    setError(error)
-    if (error) return
-    onChange([...terms, ...added.filter((a) => !terms.some((t) => t.kind === a.kind && t.value === a.value))])
-    setText('')
+    const next = [...terms, ...added.filter((a) => !terms.some((t) => t.kind === a.kind && t.value === a.value))]
+    const { error } = compileTerms(model, next)
+    if (error) throw new Error(error)
+    if (onChange(next)) setText('')
   }
   const add = () => {
     try {
-      if (text.trim()) append(parseInput(text, names))
+      if (text.trim()) append(model.parse?.(text) ?? [parseCondition(model, text.trim())])
     } catch (failure) {
       setError((failure as Error).message)
     }
@@ -80,7 +66,7 @@ export function FilterBox({ terms, names = {}, onChange }: FilterProps) {
   const field = (
     <div className="filter" role="search" onClick={() => box.current?.focus()}>
       {terms.map((t, i) => {
-        const [kind, value] = labelOf(t, names)
+        const [kind, value] = labelOf(t, names, model.fields[t.kind].picker)
         return (
           <span className="term" key={i}>
             <b>{kind}</b>
@@ -96,7 +82,7 @@ export function FilterBox({ terms, names = {}, onChange }: FilterProps) {
         className="grow"
         aria-label="Filter"
         data-key="/"
-        placeholder={terms.length ? '' : hint}
+        placeholder={terms.length ? '' : model.hint}
         value={text}
         list={list}
         aria-invalid={!!error}
@@ -111,18 +97,13 @@ export function FilterBox({ terms, names = {}, onChange }: FilterProps) {
         }}
       />
       <datalist id={list}>
-        {stateNames.map((s) => (
-          <option key={s} value={`state ${s}`} />
-        ))}
+        {Object.entries(model.fields).flatMap(([kind, { choices = [''] }]) =>
+          choices.map((choice) => <option key={kind + choice} value={`${kind} ${choice}`} />),
+        )}
         {Object.values(names)
           .filter(Boolean)
           .map((n) => (
             <option key={n} value={`at ${n}`} />
-          ))}
-        {termKinds
-          .filter((k) => !['state', 'at', 'variable', 'started', 'ended'].includes(k))
-          .map((k) => (
-            <option key={k} value={k + ' '} />
           ))}
       </datalist>
       <kbd>/</kbd>
@@ -142,7 +123,7 @@ export function FilterBox({ terms, names = {}, onChange }: FilterProps) {
       <button className="btn small" onClick={() => setPicking(true)}>
         Add conditions
       </button>
-      {isPicking && <FilterPicker onAdd={append} onClose={() => setPicking(false)} />}
+      {isPicking && <FilterPicker fields={model.fields} onAdd={append} onClose={() => setPicking(false)} />}
     </>
   )
 }

@@ -1,20 +1,18 @@
 import { useState } from 'react'
-import { compileFilter, stateNames } from '../api/instance-filter'
+import type { FilterField, FilterModel } from '../api/filter-model'
 import type { Term } from '../lib/filter-terms'
 import { capitalize } from '../lib/format'
+import { Combobox } from './combobox'
 import { Dialog } from './dialog'
 
 // termsOf converts the fields of the filter form to filter terms.
-function termsOf(data: FormData): Term[] {
-  const get = (name: string) => String(data.get(name)).trim()
-  const terms = data.getAll('state').map((value) => ({ kind: 'state', value: String(value) }))
-  for (const kind of ['started', 'ended']) {
-    const value = `${get(`${kind}-from`)}..${get(`${kind}-to`)}`
-    if (value !== '..') terms.push({ kind, value })
-  }
-  const [name, operator, value] = ['variable', 'operator', 'value'].map(get)
-  if (name || value) terms.push({ kind: 'variable', value: `${name} ${operator} ${value}` })
-  return terms
+function termsOf(fields: FilterModel<unknown>['fields'], data: FormData): Term[] {
+  return Object.entries(fields).flatMap(([kind, { picker }]) => {
+    const inputs = data.getAll(kind).map((value) => String(value).trim())
+    if (picker === 'date') return inputs.some(Boolean) ? [{ kind, value: inputs.join('..') }] : []
+    if (picker === 'variable') return inputs[0] || inputs[2] ? [{ kind, value: inputs.join(' ') }] : []
+    return inputs.filter(Boolean).map((value) => ({ kind, value }))
+  })
 }
 
 const Input = ({ label, name, type = 'text' }: { label: string; name: string; type?: string }) => (
@@ -24,15 +22,68 @@ const Input = ({ label, name, type = 'text' }: { label: string; name: string; ty
   </label>
 )
 
-// FilterPicker adds state, date and variable conditions without the text syntax.
-export function FilterPicker({ onAdd, onClose }: { onAdd: (terms: Term[]) => void; onClose: () => void }) {
+// FieldInputs renders the form controls of one field. All of them are named after its kind.
+function FieldInputs({
+  kind,
+  field: { label, picker, choices, suggest },
+}: {
+  kind: string
+  field: FilterField<unknown>
+}) {
+  switch (picker) {
+    case 'choice':
+      return (
+        <fieldset className="flex-row state-options">
+          <legend className="label-like">{label}</legend>
+          {choices?.map((name) => (
+            <label key={name}>
+              <input type="checkbox" name={kind} value={name} /> {capitalize(name)}
+            </label>
+          ))}
+        </fieldset>
+      )
+    case 'date':
+      return (
+        <div className="flex-row">
+          <Input label={`${label} on or after`} name={kind} type="date" />
+          <Input label={`${label} on or before`} name={kind} type="date" />
+        </div>
+      )
+    case 'variable':
+      return (
+        <div className="flex-row">
+          <Input label={label} name={kind} />
+          <label className="field">
+            <span>Operator</span>
+            <select className="input" name={kind}>
+              <option>is</option>
+              <option>is not</option>
+            </select>
+          </label>
+          <Input label="Value" name={kind} />
+        </div>
+      )
+    case 'text':
+      return suggest ? <Combobox label={label} name={kind} suggest={suggest} /> : <Input label={label} name={kind} />
+  }
+}
+
+interface FilterPickerProps {
+  fields: FilterModel<unknown>['fields']
+  onAdd: (terms: Term[]) => void // throws if the terms are invalid
+  onClose: () => void
+}
+
+// FilterPicker adds conditions without the text syntax.
+export function FilterPicker({ fields, onAdd, onClose }: FilterPickerProps) {
   const [error, setError] = useState<string>()
   const submit = (form: HTMLFormElement) => {
-    const terms = termsOf(new FormData(form))
-    const { error } = compileFilter(terms)
-    if (error) return setError(error)
-    onAdd(terms)
-    onClose()
+    try {
+      onAdd(termsOf(fields, new FormData(form)))
+      onClose()
+    } catch (failure) {
+      setError((failure as Error).message)
+    }
   }
   return (
     <Dialog title="Add conditions" onClose={onClose}>
@@ -43,33 +94,9 @@ export function FilterPicker({ onAdd, onClose }: { onAdd: (terms: Term[]) => voi
           submit(e.currentTarget)
         }}
       >
-        <div className="flex-row state-options" role="group" aria-label="State">
-          {stateNames.map((name) => (
-            <label key={name}>
-              <input type="checkbox" name="state" value={name} /> {capitalize(name)}
-            </label>
-          ))}
-        </div>
-        {[
-          ['started', 'Started'],
-          ['ended', 'Finished'],
-        ].map(([kind, label]) => (
-          <div className="flex-row" key={kind}>
-            <Input label={`${label} on or after`} name={`${kind}-from`} type="date" />
-            <Input label={`${label} on or before`} name={`${kind}-to`} type="date" />
-          </div>
+        {Object.entries(fields).map(([kind, field]) => (
+          <FieldInputs key={kind} kind={kind} field={field} />
         ))}
-        <div className="flex-row">
-          <Input label="Variable" name="variable" />
-          <label className="field">
-            <span>Operator</span>
-            <select className="input" name="operator">
-              <option>is</option>
-              <option>is not</option>
-            </select>
-          </label>
-          <Input label="Value" name="value" />
-        </div>
         {error && (
           <p className="error-message" role="alert">
             {error}

@@ -1,21 +1,26 @@
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
-import { useLocation } from 'wouter'
+import { type ReactNode, useMemo, useRef, useState } from 'react'
+import { Link } from 'wouter'
 import type { Schemas } from '../api/client'
 import { intersect } from '../api/instance-filter'
-import { formatCellValue, type Instance, type Sort, useInstances, useVariableColumns } from '../api/instances'
+import { formatCellValue, type Instance, useInstances, useVariableColumns } from '../api/instances'
+import { useAll } from '../api/list'
 import type { Model } from '../api/process-model'
 import { useApi } from '../api/query'
-import { capitalize, formatCount, formatDateTime, formatDuration, formatFullDate, plural } from '../lib/format'
+import { capitalize, formatCount, formatDuration, formatTotal } from '../lib/format'
 import { parseJson, toJson } from '../lib/json'
 import { useNow } from '../lib/use-now'
 import { BulkActions } from './bulk-actions'
+import { Timestamp } from './cells'
 import { Checkbox } from './checkbox'
+import { DataList } from './data-list'
+import type { Column } from './data-table'
 import { Dialog } from './dialog'
 import { InstanceState } from './instance-state'
-import { VirtualTable } from './virtual-table'
+import { useSelection } from './selection'
 
 interface InstanceListProps {
-  filter: Schemas['ProcessInstanceFilter']
+  filter?: Schemas['ProcessInstanceFilter']
+  filterError?: string
   unfilteredCount?: number
   noun?: string
   processId?: string // enables variable columns, which are stored per process
@@ -28,6 +33,7 @@ interface InstanceListProps {
 // InstanceList shows the matching instances with sorting, selection and bulk actions.
 export function InstanceList({
   filter,
+  filterError,
   unfilteredCount,
   noun = 'instance',
   processId,
@@ -36,9 +42,7 @@ export function InstanceList({
   definition,
   toolbar,
 }: InstanceListProps) {
-  const [, navigate] = useLocation()
-  const [sort, setSort] = useState<Sort>({ field: 'startDate', order: 'DESC' })
-  const list = useInstances(filter, sort)
+  const list = useInstances(filter, filterError)
   const storageKey = `columns-${processId}`
   const [picked, pick] = useState<string[] | undefined>(
     () => parseJson(localStorage.getItem(storageKey) ?? 'null') ?? undefined,
@@ -46,204 +50,117 @@ export function InstanceList({
   const [isEditingColumns, setEditingColumns] = useState(false)
   const defaultColumns = useDefaultColumns(list.items[0], !picked && !!processId)
   const columns = processId ? (picked ?? defaultColumns) : []
-  const values = useVariableColumns(list.items, columns)
-  const [selected, setSelected] = useState<Set<string>>(new Set())
-  const [isInverted, setInverted] = useState(false) // if true, the set holds the excluded keys
-  const filterJson = toJson(filter)
-  const clearSelection = () => {
-    setSelected(new Set())
-    setInverted(false)
-  }
-  // While list.isStale is true, the rows belong to the previous filter and must not be selected.
-  const selectLoaded = () => {
-    if (list.isStale) return
-    setSelected(new Set(list.items.map((i) => i.processInstanceKey)))
-    setInverted(false)
-  }
-  useEffect(clearSelection, [filterJson])
+  const values = useVariableColumns(list.visibleItems, columns)
+  const selection = useSelection(list)
   const now = useNow(5000)
-
-  const toggle = (key: string) =>
-    !list.isStale &&
-    setSelected((old) => {
-      const next = new Set(old)
-      if (!next.delete(key)) next.add(key)
-      return next
-    })
-  const isSelected = (i: Instance) => selected.has(i.processInstanceKey) !== isInverted
-  const isAllSelected = list.items.length > 0 && list.items.every(isSelected)
-  const hasSelection = !list.isStale && !list.failure && (isInverted ? selected.size < list.total : selected.size > 0)
+  const { keys, isInverted } = selection
   const selectionFilter = isInverted
-    ? selected.size
-      ? intersect(list.filter, { processInstanceKey: { $notIn: [...selected] } })
+    ? keys.length
+      ? intersect(list.filter, { processInstanceKey: { $notIn: keys } })
       : list.filter
-    : { ...(definition && { processDefinitionKey: definition.key }), processInstanceKey: { $in: [...selected] } }
-  const total = (n: number) => formatCount(n) + (list.hasMore ? '+' : '')
-  const sortableHeader = (field: Sort['field'], text: string, side = '') => (
-    <th
-      className={side}
-      aria-sort={sort.field === field ? (sort.order === 'ASC' ? 'ascending' : 'descending') : undefined}
-    >
-      <button onClick={() => setSort({ field, order: sort.field === field && sort.order === 'DESC' ? 'ASC' : 'DESC' })}>
-        {text}
-        {sort.field === field && (sort.order === 'ASC' ? ' ↑' : ' ↓')}
-      </button>
-    </th>
-  )
-  const numeric = (name: string) =>
-    list.items.slice(0, 20).every((i) => /^-?[\d.]+$|^$/.test(values[i.processInstanceKey]?.[name] ?? ''))
-  const digits = (name: string) =>
-    numeric(name) && list.items.some((i) => /\.\d/.test(values[i.processInstanceKey]?.[name] ?? '')) ? 2 : 0
-  const hasIds = list.items.some((i) => i.businessId)
-  const width = 6 + columns.length + (showProcess ? 1 : 0) + (hasIds ? 1 : 0)
-
+    : { ...(definition && { processDefinitionKey: definition.key }), processInstanceKey: { $in: keys } }
+  const variableColumn = (name: string): Column<Instance> => {
+    const json = (i: Instance) => values[i.processInstanceKey]?.[name]
+    const isNumeric = list.visibleItems.every((i) => /^-?[\d.]+$|^$/.test(json(i) ?? ''))
+    const digits = isNumeric && list.visibleItems.some((i) => /\.\d/.test(json(i) ?? '')) ? 2 : 0
+    return {
+      header: capitalize(name),
+      className: isNumeric ? 'num truncate' : 'truncate',
+      cell: (i) => <span title={json(i)}>{formatCellValue(json(i), digits)}</span>,
+    }
+  }
+  const href = (i: Instance) => `/instances/${i.processInstanceKey}`
   return (
-    <section className="card list" aria-label="Instances">
-      {toolbar}
-      <div className="flex-row count-line">
-        <span>
-          <b>{plural(list.total, noun).replace(/^([\d,]+)/, list.hasMore ? '$1+' : '$1')}</b>
-          {unfilteredCount !== undefined && unfilteredCount > list.total && ` of ${formatCount(unfilteredCount)}`}
-        </span>
-        {list.newer > 0 && (
-          <button className="pill run" onClick={list.showNewer}>
-            {formatCount(list.newer)} new
-          </button>
-        )}
-        <span className="grow" />
-        {processId && !hasSelection && !!list.items.length && (
-          <button className="btn small" onClick={() => setEditingColumns(true)}>
-            Columns
-          </button>
-        )}
-        {isAllSelected && !isInverted && list.total > selected.size && (
-          <button
-            className="link"
-            onClick={() => {
-              setSelected(new Set())
-              setInverted(true)
-            }}
-          >
-            Select all {total(list.total)} that match
-          </button>
-        )}
-        {hasSelection && (
-          <BulkActions
-            filter={selectionFilter}
-            countLabel={isInverted ? total(list.total - selected.size) : formatCount(selected.size)}
-            noun={noun}
-            definition={definition}
-            onDone={clearSelection}
-          />
-        )}
-      </div>
-      {isEditingColumns && (
+    <>
+      <DataList
+        label="Instances"
+        noun={noun}
+        list={list}
+        toolbar={toolbar}
+        selection={selection}
+        rowKey={(i) => i.processInstanceKey}
+        rowLabel={(i) => i.businessId || i.processInstanceKey}
+        rowHref={href}
+        summary={
+          <>
+            {!!unfilteredCount &&
+              unfilteredCount > (list.data?.totalItems ?? 0) &&
+              ` of ${formatCount(unfilteredCount)}`}
+            {!!list.newer?.totalItems && (
+              <button className="pill run" onClick={list.showNewer}>
+                {formatTotal(list.newer)} new
+              </button>
+            )}
+          </>
+        }
+        actions={
+          processId && (
+            <button className="btn small" disabled={!list.items.length} onClick={() => setEditingColumns(true)}>
+              Columns
+            </button>
+          )
+        }
+        selectionActions={
+          <BulkActions filter={selectionFilter} noun={noun} definition={definition} onDone={selection.clear} />
+        }
+        empty={
+          list.newer?.totalItems ? (
+            'New instances have started.'
+          ) : unfilteredCount === 0 ? (
+            <b>No instances yet.</b>
+          ) : undefined
+        }
+        columns={[
+          { header: 'State', sort: 'state', cell: (i) => <InstanceState instance={i} /> },
+          showProcess && {
+            header: 'Process',
+            sort: 'processDefinitionName',
+            className: 'truncate',
+            cell: (i) => (
+              <>
+                {i.processDefinitionName || i.processDefinitionId}{' '}
+                <span className="faint">v{i.processDefinitionVersion}</span>
+              </>
+            ),
+          },
+          (list.sort?.field === 'businessId' || list.items.some((i) => i.businessId)) && {
+            header: capitalize(noun),
+            sort: 'businessId',
+            className: 'truncate',
+            cell: (i) => <b>{i.businessId}</b>,
+          },
+          ...columns.map(variableColumn),
+          {
+            header: 'Current element',
+            className: 'truncate',
+            cell: (i) => <CurrentElements instance={i} names={names} />,
+          },
+          { header: 'Started', sort: 'startDate', cell: (i) => <Timestamp time={i.startDate} /> },
+          {
+            header: 'Duration',
+            className: 'num',
+            cell: (i) => formatDuration((i.endDate ? Date.parse(i.endDate) : now) - Date.parse(i.startDate)),
+          },
+          {
+            header: 'Key',
+            sort: 'processInstanceKey',
+            className: 'mono faint',
+            cell: (i) => <Link href={href(i)}>{i.processInstanceKey}</Link>,
+          },
+        ]}
+      />
+      {isEditingColumns && list.items[0] && (
         <ColumnsDialog
           instance={list.items[0]}
           shown={columns}
-          onChange={(now) => {
-            localStorage.setItem(storageKey, toJson(now))
-            pick(now)
+          onChange={(next) => {
+            localStorage.setItem(storageKey, toJson(next))
+            pick(next)
           }}
           onClose={() => setEditingColumns(false)}
         />
       )}
-      {list.failure ? (
-        <p className="empty">
-          <b>The search failed.</b>
-          {list.failure.message}
-        </p>
-      ) : list.isLoaded && !list.total ? (
-        unfilteredCount === 0 ? (
-          <p className="empty">
-            <b>No instances yet.</b>New instances appear automatically.
-          </p>
-        ) : (
-          <p className="empty">
-            <b>No results.</b>
-            {list.newer ? 'New instances have started.' : 'Remove a condition to see more.'}
-          </p>
-        )
-      ) : (
-        <VirtualTable
-          items={list.items}
-          columns={width}
-          onEnd={list.loadNextPage}
-          head={
-            <tr>
-              <th>
-                <Checkbox
-                  checked={isAllSelected}
-                  label="Select all loaded rows"
-                  onChange={isAllSelected ? clearSelection : selectLoaded}
-                />
-              </th>
-              {sortableHeader('state', 'State')}
-              {showProcess && sortableHeader('processDefinitionName', 'Process')}
-              {hasIds && sortableHeader('businessId', capitalize(noun))}
-              {columns.map((c) => (
-                <th key={c} className={numeric(c) ? 'num' : ''}>
-                  {capitalize(c)}
-                </th>
-              ))}
-              <th>Current element</th>
-              {sortableHeader('startDate', 'Started')}
-              <th className="num">Duration</th>
-              {sortableHeader('processInstanceKey', 'Key')}
-            </tr>
-          }
-          row={(i: Instance) => {
-            const variables = values[i.processInstanceKey] ?? {}
-            const end = i.endDate ? Date.parse(i.endDate) : now
-            return (
-              <tr
-                key={i.processInstanceKey}
-                aria-selected={isSelected(i)}
-                data-row
-                onClick={() => navigate(`/instances/${i.processInstanceKey}`)}
-              >
-                <td onClick={(e) => e.stopPropagation()}>
-                  <Checkbox
-                    checked={isSelected(i)}
-                    label={`Select ${i.businessId || i.processInstanceKey}`}
-                    onChange={() => toggle(i.processInstanceKey)}
-                  />
-                </td>
-                <td>
-                  <InstanceState instance={i} />
-                </td>
-                {showProcess && (
-                  <td className="truncate">
-                    {i.processDefinitionName || i.processDefinitionId}{' '}
-                    <span className="faint">v{i.processDefinitionVersion}</span>
-                  </td>
-                )}
-                {hasIds && (
-                  <td className="truncate">
-                    <b>{i.businessId}</b>
-                  </td>
-                )}
-                {columns.map((c) => (
-                  <td key={c} className={numeric(c) ? 'num truncate' : 'truncate'} title={variables[c]}>
-                    {formatCellValue(variables[c], digits(c))}
-                  </td>
-                ))}
-                <td className="truncate">
-                  <CurrentElements instance={i} names={names} />
-                </td>
-                <td title={formatFullDate(i.startDate)}>{formatDateTime(i.startDate)}</td>
-                <td className="num">{formatDuration(end - Date.parse(i.startDate))}</td>
-                <td className="mono faint">
-                  <a href={`/instances/${i.processInstanceKey}`} onClick={(e) => e.preventDefault()}>
-                    {i.processInstanceKey}
-                  </a>
-                </td>
-              </tr>
-            )
-          }}
-        />
-      )}
-    </section>
+    </>
   )
 }
 
@@ -260,14 +177,11 @@ function ColumnsDialog({
   onClose: () => void
 }) {
   const key = instance.processInstanceKey
-  const { data } = useApi('searchVariables', {
-    body: {
-      filter: { processInstanceKey: key, scopeKey: key },
-      sort: [{ field: 'name', order: 'ASC' }],
-      page: { limit: 200 },
-    },
+  const { data } = useAll('searchVariables', {
+    filter: { processInstanceKey: key, scopeKey: key },
+    sort: [{ field: 'name', order: 'ASC' }],
   })
-  const names = [...new Set([...shown, ...(data?.items ?? []).map((v) => v.name)])]
+  const names = [...new Set([...shown, ...(data ?? []).map((v) => v.name)])]
   return (
     <Dialog title="Columns" onClose={onClose}>
       <ul className="item-list">
@@ -302,16 +216,21 @@ function CurrentElements({ instance, names }: { instance: Instance; names: Recor
         page: { limit: 4 },
       },
     },
-    { enabled: instance.state === 'ACTIVE' },
+    { enabled: !instance.endDate },
   )
-  if (instance.state !== 'ACTIVE')
+  if (instance.endDate)
     return <span className="faint">{instance.state === 'COMPLETED' ? 'completed' : 'canceled'}</span>
   const places = [
     ...new Set(
       data?.items.filter((e) => e.type !== 'PROCESS').map((e) => e.elementName || names[e.elementId] || e.elementId),
     ),
   ]
-  return <>{places.join(', ')}</>
+  return (
+    <>
+      {places.join(', ')}
+      {data && data.page.totalItems > data.items.length && ', …'}
+    </>
+  )
 }
 
 // useDefaultColumns picks up to two short variables of the first instance.

@@ -1,4 +1,5 @@
 import type { Schemas } from '../api/client'
+import { StateLabel } from './cells'
 
 type InstanceStateFields = Pick<Schemas['ProcessInstanceResult'], 'state' | 'hasIncident'>
 
@@ -12,12 +13,6 @@ export const instanceStatus = ({ state, hasIncident }: InstanceStateFields): [st
         ? ['error', 'Incident']
         : ['run', 'Active']
 
-export function InstanceState({ instance }: { instance: InstanceStateFields }) {
-  const [tone, text] = instanceStatus(instance)
-  return (
-    <span className={`state ${tone}`}>
-      <i />
-      {text}
-    </span>
-  )
-}
+export const InstanceState = ({ instance }: { instance: InstanceStateFields }) => (
+  <StateLabel status={instanceStatus(instance)} />
+)

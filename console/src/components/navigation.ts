@@ -2,16 +2,17 @@ import type { Operation } from '../api/client'
 import { can } from '../api/server-info'
 
 // navItems lists the main navigation links, their shortcut keys and the operations that make them visible.
-const navItems: { name: string; to: string; key: string; requiresAny: Operation[]; extraPaths?: string[] }[] = [
+const navItems: { name: string; to: string; key: string; requiresAny: Operation[] }[] = [
   { name: 'Dashboard', to: '/', key: 'h', requiresAny: [] },
   {
     name: 'Processes',
     to: '/processes',
     key: 'p',
     requiresAny: ['searchProcessDefinitions'],
-    extraPaths: ['/instances', '/batches'],
   },
+  { name: 'Instances', to: '/instances', key: 'n', requiresAny: ['searchProcessInstances'] },
   { name: 'Incidents', to: '/incidents', key: 'i', requiresAny: ['searchIncidents'] },
+  { name: 'Batch operations', to: '/batches', key: 'b', requiresAny: ['searchBatchOperations'] },
   { name: 'Tasks', to: '/tasks', key: 't', requiresAny: ['searchUserTasks'] },
   { name: 'Decisions', to: '/decisions', key: 'd', requiresAny: ['searchDecisionDefinitions'] },
   { name: 'Modeler', to: '/models', key: 'm', requiresAny: ['createDeployment'] },
@@ -34,3 +35,6 @@ const navItems: { name: string; to: string; key: string; requiresAny: Operation[
 ]
 // visibleNavItems returns the navigation items that the user has permission to use.
 export const visibleNavItems = () => navItems.filter((a) => !a.requiresAny.length || a.requiresAny.some((o) => can(o)))
+
+// navItemAt returns the navigation item that a path belongs to.
+export const navItemAt = (path: string) => navItems.find(({ to }) => path === to || path.startsWith(to + '/'))

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { serverInfo } from '../api/server-info'
+import { withBasePath } from '../lib/base-path'
 import { Dialog } from './dialog'
 import { visibleNavItems } from './navigation'
 import { openPalette } from './page-actions'
@@ -35,7 +36,7 @@ let open = () => {}
 // showHelp opens the list of keyboard shortcuts.
 export const showHelp = () => open()
 
-export const docsUrl = '/docs/'
+export const docsUrl = withBasePath('/docs/')
 
 const areShortcutsOff = () => localStorage.getItem('keys') === 'off'
 // isTyping reports whether target is an input control or a dialog is open.

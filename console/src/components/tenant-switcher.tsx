@@ -1,18 +1,14 @@
-import { useLocation, useSearch } from 'wouter'
 import { queryClient } from '../api/query'
 import { selectTenant, tenants, useTenant } from '../api/tenant'
-import { parseTerms, urlWithTerms, withoutKinds } from '../lib/filter-terms'
+import { useUrlState } from '../lib/url-state'
 
 // TenantSwitcher selects the tenant for all pages and clears the cached queries.
 export function TenantSwitcher({ className }: { className: string }) {
   const tenant = useTenant()
-  const [pathname, navigate] = useLocation()
-  const search = useSearch()
+  const [, updateUrl] = useUrlState()
   if (tenants().length < 2) return null
   const change = (id: string) => {
-    const terms = parseTerms(search)
-    if (terms.some((t) => t.kind === 'tenant'))
-      navigate(urlWithTerms(pathname, search, withoutKinds(terms, 'tenant')), { replace: true })
+    updateUrl({ tenant: undefined })
     selectTenant(id)
     void queryClient.resetQueries({ queryKey: ['live'] })
   }

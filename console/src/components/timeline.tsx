@@ -1,9 +1,10 @@
-import { type PointerEvent, type ReactNode, useEffect, useState } from 'react'
+import { type PointerEvent, type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
 import { useLocation } from 'wouter'
 import { useConnectionState } from '../api/live-updates'
 import { type Counts, type Series, sum, sumSeries, useSeries } from '../api/series'
-import { type TimeRange, timeRangeTerm, urlWithTerms } from '../lib/filter-terms'
-import { formatCount, formatTime } from '../lib/format'
+import { type TimeRange, timeRangeTerm } from '../lib/filter-terms'
+import { formatCount, formatDay, formatTime, formatTimeWithSeconds } from '../lib/format'
+import { period, periodLabels } from '../lib/period'
 import { useNow } from '../lib/use-now'
 
 // The timeline is the footer of every page. Started instances are bars above its axis, finished instances are bars
@@ -74,14 +75,33 @@ export function ActivityChart({
 // maxCount returns the most instances started or ended in any time slot, and at least 1.
 export const maxCount = (counts: Counts[]) => Math.max(1, ...counts.flatMap((c) => [...c.started, ...c.ended]))
 
-// HourAxis labels the last hour in ten-minute intervals.
-export function HourAxis({ series }: { series: Series }) {
+// PeriodSelect selects the period of the timeline and the job statistics.
+export const PeriodSelect = ({ className = 'period' }) => (
+  <select
+    className={className}
+    aria-label="Period"
+    value={period.useValue()}
+    onChange={(e) => period.set(e.currentTarget.value)}
+  >
+    {Object.entries(periodLabels).map(([hours, label]) => (
+      <option key={hours} value={hours}>
+        {label}
+      </option>
+    ))}
+  </select>
+)
+
+// formatTick formats a time of a series: as a day if the series is longer than a day.
+const formatTick = (series: Series, time: number) => (series.slot * 120 > 86_400_000 ? formatDay : formatTime)(time)
+
+// PeriodAxis labels six intervals of the period.
+export function PeriodAxis({ series }: { series: Series }) {
   const slots = 120
   return (
     <svg className="hours" viewBox="0 0 960 16" width="100%" height="16" aria-hidden="true">
       {[0, 20, 40, 60, 80, 100].map((slot) => (
         <text key={slot} x={(slot / slots) * width} y="11">
-          {formatTime(series.from + slot * series.slot)}
+          {formatTick(series, series.from + slot * series.slot)}
         </text>
       ))}
       <text x="958" y="11" textAnchor="end" className="now">
@@ -99,9 +119,7 @@ export function ConnectionStatus({ name, note }: { name?: ReactNode; note?: Reac
     <div className={`live ${connection}`}>
       <i />
       <span className="truncate">{connection === 'lost' ? label : (name ?? label)}</span>
-      <span className="soft">
-        {note ?? formatTime(now) + ':' + String(new Date(now).getSeconds()).padStart(2, '0')}
-      </span>
+      <span className="soft">{note ?? formatTimeWithSeconds(now)}</span>
     </div>
   )
 }
@@ -124,19 +142,19 @@ export function ActivityStrip({ process, tenant, name, note, right, end, range, 
   const counts = sumSeries(series, process, tenant)
   const begin = series.from
   const length = series.slot * (counts.started.length || 120)
-  const show = onRangeChange ?? ((s) => s && navigate(urlWithTerms('/instances', '', [timeRangeTerm('started', s)])))
+  const show = onRangeChange ?? ((s) => s && navigate(`/instances?started=${timeRangeTerm('started', s).value}`))
   const { drag, ...pointer } = useDrag((a, b) => show({ from: begin + a * length, to: begin + b * length }))
   const marked = drag ?? (range && [(range.from - begin) / length, (range.to - begin) / length])
   useEscape(!!range && !!onRangeChange, () => onRangeChange?.(undefined))
-  const lastMinute = (numbers: number[]) => formatCount(sum(numbers.slice(-3, -1)))
+  const total = (numbers: number[]) => (series.isKnown ? formatCount(sum(numbers)) : '?')
   return (
     <div className="strip">
       <ConnectionStatus name={name} note={note} />
       <figure
         {...pointer}
         aria-label={
-          `In the last hour ${sum(counts.started)} instances started, ` +
-          `${sum(counts.ended)} finished, ${sum(counts.incidents)} incidents are open`
+          `In the selected period ${total(counts.started)} instances started, ` +
+          `${total(counts.ended)} finished, ${total(counts.incidents)} incidents are open`
         }
       >
         <ActivityChart counts={counts} max={maxCount([counts])} height={52} slots={counts.started.length || 120} />
@@ -152,7 +170,7 @@ export function ActivityStrip({ process, tenant, name, note, right, end, range, 
           <>
             <span>
               <b>
-                {formatTime(range.from)} to {formatTime(range.to)}
+                {formatTick(series, range.from)} to {formatTick(series, range.to)}
               </b>
             </span>
             <button onClick={() => onRangeChange?.(undefined)}>Esc: back to live</button>
@@ -160,12 +178,10 @@ export function ActivityStrip({ process, tenant, name, note, right, end, range, 
         ) : (
           (right ?? (
             <>
-              <span>
-                <b>{lastMinute(counts.started)}</b> started/min
+              <span title={series.error?.message ?? `${total(counts.ended)} finished`}>
+                <b>{total(counts.started)}</b> started
               </span>
-              <span>
-                <b>{lastMinute(counts.ended)}</b> finished/min
-              </span>
+              <PeriodSelect />
             </>
           ))
         )}
@@ -208,7 +224,7 @@ export function useEscape(enabled: boolean, onEscape: () => void) {
 }
 
 // isWideScreen reports whether there is enough space to expand the timeline by default.
-export const isWideScreen = () => matchMedia('(min-width: 1181px)').matches
+export const isWideScreen = () => matchMedia('(min-width: 1181px) and (min-height: 701px)').matches
 
 // ExpandButton expands or collapses the rows of the timeline.
 export const ExpandButton = ({
@@ -243,9 +259,29 @@ export const ExpandButton = ({
   </button>
 )
 
-// Timeline is the page footer that contains a time chart.
-export const Timeline = ({ children }: { children: ReactNode }) => (
-  <footer className="timeline" aria-label="Timeline">
-    {children}
-  </footer>
-)
+// Timeline is the page footer that contains a time chart. It starts collapsed on small screens and on task and admin
+// pages, unless it holds controls that the page needs.
+export function Timeline({ children, hasControls }: { children: ReactNode; hasControls?: boolean }) {
+  const [pathname] = useLocation()
+  const [isExpanded, setExpanded] = useState(false)
+  const isSmall = useSyncExternalStore(onResize, () => innerWidth <= 700 || innerHeight <= 700)
+  const isCollapsible = !hasControls && (isSmall || /^\/(tasks|admin)/.test(pathname))
+  return (
+    <footer className="timeline" aria-label="Timeline">
+      {(isExpanded || !isCollapsible) && children}
+      {isCollapsible && (
+        <div className="timeline-toggle">
+          {!isExpanded && <ConnectionStatus />}
+          <button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+            {isExpanded ? 'Hide timeline' : 'Show timeline'}
+          </button>
+        </div>
+      )}
+    </footer>
+  )
+}
+
+function onResize(listener: () => void) {
+  addEventListener('resize', listener)
+  return () => removeEventListener('resize', listener)
+}

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react'
 import { Link, useLocation } from 'wouter'
 import { useApi } from '../api/query'
-import { formatCount } from '../lib/format'
-import { visibleNavItems } from './navigation'
+import { formatTotal } from '../lib/format'
+import { navItemAt, visibleNavItems } from './navigation'
 import { openPalette } from './page-actions'
 import { showHelp } from './shortcuts'
 import { TenantSwitcher } from './tenant-switcher'
@@ -43,13 +43,16 @@ function NavCount({ area }: { area: string }) {
     { body: { filter: { state: 'CREATED' }, page: { limit: 1 } } },
     { enabled: area === 'Tasks' },
   )
-  const results = (area === 'Incidents' ? incidents : tasks).data?.page
+  const query = area === 'Incidents' ? incidents : tasks
+  if (query.error)
+    return (
+      <span className="n" title="The number could not be loaded.">
+        ?
+      </span>
+    )
+  const results = query.data?.page
   if (!results?.totalItems) return null
-  return (
-    <span className={area === 'Incidents' ? 'n error' : 'n wait'}>
-      {formatCount(results.totalItems) + (results.hasMoreTotalItems ? '+' : '')}
-    </span>
-  )
+  return <span className={area === 'Incidents' ? 'n error' : 'n wait'}>{formatTotal(results)}</span>
 }
 
 export function TopBar() {
@@ -69,11 +72,8 @@ export function TopBar() {
         Tutti
       </Link>
       <nav aria-label="Main" ref={nav}>
-        {visibleNavItems().map(({ name, to, extraPaths: also = [] }) => {
-          const current =
-            to === '/'
-              ? pathname === '/'
-              : [to, ...also].some((path) => pathname === path || pathname.startsWith(path + '/'))
+        {visibleNavItems().map(({ name, to }) => {
+          const current = navItemAt(pathname)?.to === to
           return (
             <Link key={to} href={to} aria-current={current ? 'page' : undefined}>
               {name}

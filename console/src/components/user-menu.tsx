@@ -5,6 +5,7 @@ import { logOut } from '../api/session'
 import { setTaskNotifications, supportsTaskNotifications, useTaskNotificationsEnabled } from '../api/task-notifications'
 import { tenants } from '../api/tenant'
 import { initials } from '../lib/format'
+import { timeZone, timeZones } from '../lib/time-zone'
 import { Dialog } from './dialog'
 import { docsUrl } from './shortcuts'
 import { TenantSwitcher } from './tenant-switcher'
@@ -100,6 +101,18 @@ export function UserMenu() {
               ))}
             </div>
           </div>
+          <label className="field">
+            <span>Time zone</span>
+            <select
+              className="input"
+              defaultValue={timeZone.get()}
+              onChange={(e) => timeZone.set(e.currentTarget.value)}
+            >
+              {timeZones().map((zone) => (
+                <option key={zone}>{zone}</option>
+              ))}
+            </select>
+          </label>
           {supportsTaskNotifications() && (
             <div className="field">
               <span>New tasks</span>

@@ -5,6 +5,7 @@ import { callApi } from '../api/client'
 import { deploy } from '../api/deployments'
 import { refetchLiveQueries } from '../api/query'
 import { tenantField } from '../api/tenant'
+import { serverNow } from '../lib/clock'
 
 // The order example runs in one browser tab. It starts orders, completes jobs and tasks, and publishes messages through
 // the public API. The cluster holds its state, so it resumes after a reload.
@@ -14,7 +15,7 @@ const runDurationMs = 30 * 60_000
 // startedAt returns when the example was started in Unix milliseconds, or 0.
 const startedAt = () => Number(localStorage.getItem('example-since') ?? 0)
 
-export const isExampleRunning = () => Date.now() - startedAt() < runDurationMs
+export const isExampleRunning = () => serverNow() - startedAt() < runDurationMs
 export const stopExample = () => localStorage.removeItem('example-since')
 
 // startExample deploys the example, starts the first order and returns its process instance key.
@@ -25,7 +26,7 @@ export async function startExample(): Promise<string> {
     ),
   )
   const first = await startOrder(0)
-  localStorage.setItem('example-since', String(Date.now()))
+  localStorage.setItem('example-since', String(serverNow()))
   void resumeExample()
   await refetchLiveQueries()
   return first
@@ -52,7 +53,7 @@ async function startOrder(number: number): Promise<string> {
     quantity: 1 + Math.floor(Math.random() * 3),
     shelf: pickRandom(['A', 'B', 'C']) + (1 + Math.floor(Math.random() * 20)),
   }))
-  const orderId = `A-${20000 + (Math.floor(Date.now() / 1000) % 70000) + number}`
+  const orderId = `A-${20000 + (Math.floor(serverNow() / 1000) % 70000) + number}`
   const started = await callApi('createProcessInstance', {
     body: {
       ...tenantField(),
@@ -146,7 +147,7 @@ async function handleJobs(type: string, work: (v: Variables) => Variables) {
 }
 
 // ago returns the ISO timestamp of ms milliseconds ago.
-const ago = (ms: number) => new Date(Date.now() - ms).toISOString()
+const ago = (ms: number) => new Date(serverNow() - ms).toISOString()
 
 // publishDeliveries publishes goods-arrived and parcel-delivered messages for orders that have waited long enough.
 async function publishDeliveries() {

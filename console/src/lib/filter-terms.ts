@@ -9,48 +9,10 @@ export interface Term {
 // TimeRange is an interval in Unix milliseconds.
 export type TimeRange = { from: number; to: number }
 
-// kinds lists the kinds of filter terms, which are also URL parameter names.
-const kinds = [
-  'version',
-  'at',
-  'state',
-  'started',
-  'ended',
-  'id',
-  'variable',
-  'error',
-  'process',
-  'key',
-  'parent',
-  'tag',
-  'retries',
-  'batch',
-  'tenant',
-] as const
-// termKinds is kinds, typed so that any string can be looked up.
-export const termKinds = kinds as readonly string[]
-
-// parseTerms reads the filter terms from a URL query string.
-export const parseTerms = (search: string): Term[] =>
-  [...new URLSearchParams(search)]
-    .filter(([kind]) => termKinds.includes(kind))
-    .map(([kind, value]) => ({ kind, value }))
-
-// urlWithTerms replaces the filter terms in a URL and preserves its other query parameters.
-export function urlWithTerms(
-  path: string,
-  search: string,
-  terms: Term[],
-  change: Record<string, string | undefined> = {},
-): string {
-  const params = new URLSearchParams(search)
-  for (const kind of termKinds) params.delete(kind)
-  for (const { kind, value } of terms) params.append(kind, value)
-  for (const [name, value] of Object.entries(change))
-    value === undefined ? params.delete(name) : params.set(name, value)
-  const text = params.toString().replaceAll('%3A', ':').replaceAll('%2C', ',')
-  return path + (text && '?' + text)
-}
+// termValues returns the distinct values of one kind.
+export const termValues = (terms: Term[], kind: string) => [
+  ...new Set(terms.filter((t) => t.kind === kind).map((t) => t.value)),
+]
 
 export const withoutKinds = (terms: Term[], ...excluded: string[]) => terms.filter((t) => !excluded.includes(t.kind))
 
@@ -67,6 +29,6 @@ export function findTimeRange(terms: Term[], kind = 'started'): TimeRange | unde
     const { from, to } = parseDateRange(terms.find((t) => t.kind === kind)?.value ?? '')
     return from && to ? { from, to } : undefined
   } catch {
-    return undefined // compileFilter reports the error
+    return undefined // compileTerms reports the error
   }
 }

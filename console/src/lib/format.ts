@@ -1,9 +1,25 @@
+import { serverNow } from './clock'
+import { timeZone } from './time-zone'
+
 // This file formats numbers, times and API constants for display.
 
 // formatCount adds thousands separators.
 export const formatCount = (n: number) => n.toLocaleString('en')
 // plural formats a count with its noun, such as "2 tasks".
 export const plural = (n: number, one: string, many = one + 's') => `${formatCount(n)} ${n === 1 ? one : many}`
+
+// Total is the number of matches of a search. The server stops counting at 10,000.
+export interface Total {
+  totalItems: number
+  hasMoreTotalItems?: boolean
+}
+
+// formatTotal formats a number of matches, such as "12" or "10,000+".
+export const formatTotal = (total: Total) => formatCount(total.totalItems) + (total.hasMoreTotalItems ? '+' : '')
+
+// describeMatches names the target of a bulk action, such as "more than 10,000 orders".
+export const describeMatches = (total: Total | undefined, noun: string) =>
+  total ? (total.hasMoreTotalItems ? 'more than ' : '') + plural(total.totalItems, noun) : `… ${noun}s`
 
 // formatBytes uses decimal units (1 kB = 1,000 bytes).
 export const formatBytes = (n: number) =>
@@ -29,47 +45,42 @@ export function formatDuration(ms: number): string {
 export const formatRoughDuration = (ms: number) =>
   formatDuration(ms < 60_000 ? ms : ms - (ms % 60_000)).replace(/ m$/, ' min')
 
-// timeFormat shows hours and minutes, such as "14:05".
-const timeFormat = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
-// secondsFormat shows a time with seconds, such as "14:05:09".
-const secondsFormat = new Intl.DateTimeFormat(undefined, {
-  hour: '2-digit',
-  minute: '2-digit',
-  second: '2-digit',
-  hourCycle: 'h23',
-})
-// dayFormat shows the day and month, such as "Mar 5".
-const dayFormat = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short' })
-// yearFormat shows a date with its year, such as "Mar 5, 2026".
-const yearFormat = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short', year: 'numeric' })
-// fullFormat shows the weekday, date and time with seconds in the browser's locale.
-const fullFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeStyle: 'medium' })
-
 type DateInput = string | number | Date
-const sameDay = (a: Date, b: Date) => a.toDateString() === b.toDateString()
 
-// formatTime shows the local hours and minutes, such as "14:05".
-export const formatTime = (date: DateInput) => timeFormat.format(new Date(date))
-// formatFullDate shows the weekday, date and time with seconds.
-export const formatFullDate = (date: DateInput) => fullFormat.format(new Date(date))
-
-// formatDateTime shows the time with seconds for today, and the date and time for other days.
-export function formatDateTime(date: DateInput, now = new Date()): string {
-  const d = new Date(date)
-  if (sameDay(d, now)) return secondsFormat.format(d)
-  return (d.getFullYear() === now.getFullYear() ? dayFormat : yearFormat).format(d) + ', ' + timeFormat.format(d)
+// dateFormatter returns a function that formats dates in the browser's locale and the selected time zone.
+export function dateFormatter(options: Intl.DateTimeFormatOptions) {
+  const byZone: Record<string, Intl.DateTimeFormat> = {}
+  return (date: DateInput) => {
+    const zone = timeZone.get()
+    byZone[zone] ??= new Intl.DateTimeFormat(undefined, { ...options, timeZone: zone })
+    return byZone[zone].format(new Date(date))
+  }
 }
 
-const weekdayFormat = new Intl.DateTimeFormat(undefined, { weekday: 'long' })
+const hoursAndMinutes = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const
+// formatTime shows hours and minutes, such as "14:05".
+export const formatTime = dateFormatter(hoursAndMinutes)
+export const formatTimeWithSeconds = dateFormatter({ ...hoursAndMinutes, second: '2-digit' })
+// formatDay shows the day and month, such as "Mar 5".
+export const formatDay = dateFormatter({ day: 'numeric', month: 'short' })
+const formatDate = dateFormatter({ day: 'numeric', month: 'short', year: 'numeric' })
+const formatYear = dateFormatter({ year: 'numeric' })
+const formatWeekday = dateFormatter({ weekday: 'long' })
+// formatFullDate shows the weekday, date, time with seconds and time zone.
+export const formatFullDate = dateFormatter({ dateStyle: 'full', timeStyle: 'long' })
+
+// formatDateTime shows the time with seconds for today, and the date and time for other days.
+export function formatDateTime(date: DateInput, now: DateInput = serverNow()): string {
+  if (formatDate(date) === formatDate(now)) return formatTimeWithSeconds(date)
+  return `${formatYear(date) === formatYear(now) ? formatDay(date) : formatDate(date)}, ${formatTime(date)}`
+}
 
 // formatDueDate formats a date relative to now, such as "due 5 min ago", "today 14:00" or "Friday".
-export function formatDueDate(date: DateInput, now = new Date()): string {
-  const d = new Date(date)
-  const ahead = d.getTime() - now.getTime()
+export function formatDueDate(date: DateInput, now: DateInput = serverNow()): string {
+  const ahead = +new Date(date) - +new Date(now)
   if (ahead < 0) return `due ${formatRoughDuration(-ahead)} ago`
-  if (sameDay(d, now)) return `today ${formatTime(d)}`
-  if (ahead < 6 * 86_400_000) return weekdayFormat.format(d)
-  return dayFormat.format(d)
+  if (formatDate(date) === formatDate(now)) return `today ${formatTime(date)}`
+  return ahead < 6 * 86_400_000 ? formatWeekday(date) : formatDay(date)
 }
 
 // formatEnum turns CALL_ACTIVITY into "call activity".

@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'react'
+import { serverNow } from './clock'
 
-// useNow returns the current time and rerenders at the given interval.
+// useNow returns the server's time and rerenders at the given interval.
 export function useNow(intervalMs = 1000): number {
-  const [now, set] = useState(Date.now)
+  const [now, set] = useState(serverNow)
   useEffect(() => {
-    const timer = setInterval(() => set(Date.now()), intervalMs)
+    const timer = setInterval(() => set(serverNow()), intervalMs)
     return () => clearInterval(timer)
   }, [intervalMs])
   return now

@@ -1,13 +1,18 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { compileFilter, exactErrorFilter, parseInput, withState } from '../../src/api/instance-filter.ts'
+import { compileTerms } from '../../src/api/filter-model.ts'
+import { exactErrorFilter, instanceFilterModel, parseInput, withState } from '../../src/api/instance-filter.ts'
 
-const compile = (...inputs) => compileFilter(inputs.flatMap((input) => parseInput(input, {})))
+const compile = (...inputs) =>
+  compileTerms(
+    instanceFilterModel,
+    inputs.flatMap((input) => parseInput(input, {})),
+  )
 
 test('compiles typed conditions', () => {
   assert.deepEqual(compile('state incident').filter, { state: 'ACTIVE', hasIncident: true })
   assert.deepEqual(compile('zip is 1').filter, { variables: [{ name: 'zip', value: { $in: ['1', '"1"'] } }] })
-  assert.deepEqual(compile('A*1').filter, { businessId: { $like: '*A\\*1*' } })
+  assert.deepEqual(compile('A*1').filter, { businessId: { $like: '(?i)*A\\*1*' } })
   assert.deepEqual(compile('tag a', 'tag b').filter, { $or: [{ tags: ['a'] }, { tags: ['b'] }] })
 })
 

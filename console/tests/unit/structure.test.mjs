@@ -24,3 +24,12 @@ test('imports go from pages to components to api to lib', () => {
   assert.deepEqual(filesMatching(/\.\.\/(pages|components)\//, 'api'), [])
   assert.deepEqual(filesMatching(/\.\.\/(pages|components|api)\//, 'lib'), [])
 })
+
+test('only lib/clock.ts reads the clock of the browser', () => {
+  assert.deepEqual(filesMatching(/Date\.now|new Date\(\)/), ['lib/clock.ts'])
+})
+
+test('no request or link bypasses the base path', () => {
+  assert.deepEqual(filesMatching(/\bfetch\(/), ['api/session.ts'])
+  assert.deepEqual(filesMatching(/<a\s[^>]*href=\{?["'`]\//), [])
+})

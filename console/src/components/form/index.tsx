@@ -1,3 +1,4 @@
+import { serverNow } from '../../lib/clock'
 import '@bpmn-io/form-js-viewer/dist/assets/form-js.css'
 import { type Ref, useEffect, useImperativeHandle, useRef, useState } from 'react'
 import { type Variable, valuesByName } from '../../api/variables'
@@ -40,7 +41,7 @@ export function Form({ ref, draftId, schema, variables, loadVariables, readOnly,
     session.current = opened
     setDroppedLists(opened.edits.droppedLists.map((path) => path.join('.')))
     opened.viewer.setProperty('readOnly', readOnly)
-    opened.open(schema, () => onDraftSaved(Date.now())).catch((e: Error) => setFailure(e.message))
+    opened.open(schema, () => onDraftSaved(serverNow())).catch((e: Error) => setFailure(e.message))
     return () => {
       opened.close()
       setFailure('')

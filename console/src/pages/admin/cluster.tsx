@@ -2,6 +2,8 @@ import type { ResponseOf } from '../../api/client'
 import { canTransferLeadership, type NodeStatus, transferLeadership, useDiskSpace, useNodes } from '../../api/nodes'
 import { useApi, useCommand } from '../../api/query'
 import { can, serverInfo } from '../../api/server-info'
+import { withBasePath } from '../../lib/base-path'
+import { serverNow } from '../../lib/clock'
 import { formatBytes, formatCount, plural } from '../../lib/format'
 
 // Broker is a cluster node in the topology response.
@@ -50,7 +52,7 @@ export function Cluster() {
             <div>
               <dt>OpenAPI spec</dt>
               <dd>
-                <a href="/v2/openapi.json">openapi.json</a>
+                <a href={withBasePath('/v2/openapi.json')}>openapi.json</a>
               </dd>
             </div>
           </dl>
@@ -69,7 +71,7 @@ const day = 86_400_000
 
 // Usage shows metrics for 30 days. The range ends at midnight UTC, which keeps the query key stable.
 function Usage() {
-  const end = (Math.floor(Date.now() / day) + 1) * day
+  const end = (Math.floor(serverNow() / day) + 1) * day
   const { data } = useApi('getUsageMetrics', {
     query: { startTime: new Date(end - 30 * day).toISOString(), endTime: new Date(end).toISOString() },
   })

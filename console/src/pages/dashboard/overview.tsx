@@ -14,6 +14,7 @@ import { useShortcuts } from '../../components/shortcuts'
 import { StartDialog } from '../../components/start-dialog'
 import { ActivityStrip, ExpandButton, Timeline } from '../../components/timeline'
 import { isExampleRunning, stopExample } from '../../example/order-example'
+import { serverNow } from '../../lib/clock'
 import {
   describeIncident,
   formatCount,
@@ -178,7 +179,7 @@ function IncidentGroup({ message, instances, first: main }: { message: string; i
 
 // sinceText formats a time, including the date if it is at least 20 hours ago.
 const sinceText = (time: string) =>
-  Date.now() - Date.parse(time) < 20 * 3_600_000 ? formatTime(time) : formatDateTime(time)
+  serverNow() - Date.parse(time) < 20 * 3_600_000 ? formatTime(time) : formatDateTime(time)
 
 // useElementLabel returns a label made of the process name and the element name.
 function useElementLabel(definition?: string, element?: string): string {
@@ -208,7 +209,7 @@ function IdleJobGroup({ type, jobs, more, since, process, definition, element }:
         <p className="truncate">{names && `${names}. `}Connect a worker for this type.</p>
       </div>
       <span className="since" title={formatFullDate(since)}>
-        for {formatRoughDuration(Date.now() - since)}
+        for {formatRoughDuration(serverNow() - since)}
       </span>
       <b className="count">
         {formatCount(jobs)}
@@ -254,7 +255,7 @@ function OpenUserTasks() {
               <small className="truncate">{t.processName || t.processDefinitionId}</small>
             </Link>
             {t.dueDate && (
-              <time className={Date.parse(t.dueDate) < Date.now() ? 'error' : ''} title={formatFullDate(t.dueDate)}>
+              <time className={Date.parse(t.dueDate) < serverNow() ? 'error' : ''} title={formatFullDate(t.dueDate)}>
                 {formatDueDate(t.dueDate)}
               </time>
             )}

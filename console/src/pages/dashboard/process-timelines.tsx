@@ -3,8 +3,9 @@ import { useInstanceCounts } from '../../api/instance-counts'
 import { useApi } from '../../api/query'
 import { sum, sumSeries, useSeries } from '../../api/series'
 import { tenantQuery } from '../../api/tenant'
-import { ActivityChart, HourAxis, maxCount } from '../../components/timeline'
+import { ActivityChart, maxCount, PeriodAxis } from '../../components/timeline'
 import { formatCount, formatDuration, plural } from '../../lib/format'
+import { period, periodLabels } from '../../lib/period'
 
 // maxRows limits the processes that get their own timeline row.
 const maxRows = 6
@@ -38,8 +39,8 @@ export function ProcessTimelines() {
   return (
     <div className="timeline-rows">
       <div className="head">
-        <h2>Last hour</h2>
-        <HourAxis series={series} />
+        <h2>{periodLabels[period.get()]}</h2>
+        <PeriodAxis series={series} />
         <span>active</span>
         <span>incidents</span>
         <span>median</span>

@@ -1,10 +1,10 @@
-// Token is plain source code, or code with a highlighting class: k for keywords, s for strings, c for comments.
+import { basePath } from '../../lib/base-path'
 
 // Token is plain source text, or a highlighted keyword (k), string (s) or comment (c).
 type Token = string | ['k' | 's' | 'c', string]
 export type Language = 'Go' | 'JavaScript' | 'Java' | 'Python' | 'curl'
 
-const serverUrl = location.origin
+const serverUrl = location.origin + basePath
 
 export const workerSnippets: Record<Language, Token[]> = {
   Go: [

@@ -1,29 +1,37 @@
-import { useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { callApi } from '../../api/client'
 import { hasProcessInstance, useDecisionLogic } from '../../api/decisions'
-import { isClientError, useApi, useCommand } from '../../api/query'
+import { isClientError, useApi } from '../../api/query'
 import { can } from '../../api/server-info'
 import { tenantQuery } from '../../api/tenant'
-import { ConfirmDialog } from '../../components/confirm'
+import { confirmAction } from '../../components/confirm'
+import { QueryStatus } from '../../components/query-status'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { formatDateTime, formatFullDate } from '../../lib/format'
+import { usePageTitle } from '../../lib/page-title'
 import { DecisionTable } from './table'
 import './decisions.css'
 
 // Evaluation shows a decision instance with its inputs, matched rules, result and required decisions.
 export default function Evaluation({ params }: { params: { key: string } }) {
   const [, navigate] = useLocation()
-  const [deleting, setDeleting] = useState(false)
-  const remove = useCommand(async () => {
-    await callApi('deleteDecisionInstance', { path: { decisionEvaluationKey: data!.decisionEvaluationKey } })
-    navigate('/decisions')
-  }, 'Decision instance deleted.')
+  const remove = () =>
+    confirmAction({
+      title: 'Delete this decision instance?',
+      action: 'Delete decision instance',
+      effect: 'The instance is removed from the history, with those of its required decisions. This cannot be undone.',
+      success: 'Decision instance deleted.',
+      async run() {
+        await callApi('deleteDecisionInstance', { path: { decisionEvaluationKey: data!.decisionEvaluationKey } })
+        navigate('/decisions')
+      },
+    })
   const { data, error } = useApi(
     'getDecisionInstance',
     { path: { decisionEvaluationInstanceKey: params.key } },
     { immutable: true, discardPrevious: true },
   )
+  usePageTitle(data?.decisionDefinitionName)
   const logic = useDecisionLogic(data?.decisionDefinitionKey, data?.decisionDefinitionId)
   const others = useApi(
     'searchDecisionInstances',
@@ -54,6 +62,7 @@ export default function Evaluation({ params }: { params: { key: string } }) {
   return (
     <>
       <main className="decisions one">
+        <QueryStatus query={{ data, error }} subject="the decision instance" />
         {data && (
           <>
             <div className="title flex-row">
@@ -90,7 +99,7 @@ export default function Evaluation({ params }: { params: { key: string } }) {
                 </p>
               </div>
               {can('deleteDecisionInstance') && (
-                <button className="btn danger" onClick={() => setDeleting(true)}>
+                <button className="btn danger" onClick={remove}>
                   Delete
                 </button>
               )}
@@ -119,18 +128,6 @@ export default function Evaluation({ params }: { params: { key: string } }) {
       <Timeline>
         <ActivityStrip />
       </Timeline>
-      {deleting && (
-        <ConfirmDialog
-          title="Delete this decision instance?"
-          confirmLabel="Delete decision instance"
-          busy={remove.isPending}
-          onConfirm={() => remove.mutate()}
-          onClose={() => setDeleting(false)}
-        >
-          The instance is removed from the history
-          {(others?.length ?? 0) > 1 && ', with the instances of its required decisions'}. This cannot be undone.
-        </ConfirmDialog>
-      )}
     </>
   )
 }

@@ -5,6 +5,7 @@ import { useApi } from '../../api/query'
 import { canRetryAll, confirmRetryAll } from '../../components/retry'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { VirtualTable } from '../../components/virtual-table'
+import { withBasePath } from '../../lib/base-path'
 import { describeIncident, formatCount, formatDateTime, formatFullDate, formatRoughDuration } from '../../lib/format'
 import { useNow } from '../../lib/use-now'
 import './incidents.css'
@@ -85,7 +86,7 @@ export default function Incidents() {
                     <td className="truncate">
                       <a
                         className="state"
-                        href={`/instances/${i.processInstanceKey}`}
+                        href={withBasePath(`/instances/${i.processInstanceKey}`)}
                         onClick={(e) => e.preventDefault()}
                       >
                         <b className="truncate">{instance?.businessId || i.processInstanceKey}</b>

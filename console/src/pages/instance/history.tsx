@@ -12,7 +12,14 @@ import type { Instance } from '../../api/instances'
 import type { Model } from '../../api/process-model'
 import { useShortcuts } from '../../components/shortcuts'
 import { ExpandButton, isWideScreen, Timeline, useEscape } from '../../components/timeline'
-import { formatDuration, formatFullDate, formatRoughDuration, formatTime } from '../../lib/format'
+import {
+  formatDay,
+  formatDuration,
+  formatFullDate,
+  formatRoughDuration,
+  formatTime,
+  formatTimeWithSeconds,
+} from '../../lib/format'
 import { useNow } from '../../lib/use-now'
 
 interface InstanceHistoryProps {
@@ -158,9 +165,7 @@ function TimeAxis({ start, length, x }: { start: number; length: number; x: (t: 
   const first = Math.ceil((start + length * 0.05) / size) * size
   const ticks = Array.from({ length: 8 }, (_, i) => first + i * size).filter((t) => t < start + length * 0.98)
   const format = (t: number) =>
-    size >= 86_400_000
-      ? new Date(t).toLocaleDateString(undefined, { day: 'numeric', month: 'short' })
-      : formatTime(t) + (size < 60_000 ? ':' + String(new Date(t).getSeconds()).padStart(2, '0') : '')
+    size >= 86_400_000 ? formatDay(t) : size < 60_000 ? formatTimeWithSeconds(t) : formatTime(t)
   return (
     <div className="times" aria-hidden="true">
       <span style={{ left: 0 }}>{formatTime(start)}</span>

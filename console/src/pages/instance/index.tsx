@@ -4,17 +4,17 @@ import { callApi } from '../../api/client'
 import { canRetry, retryIncident } from '../../api/incidents'
 import { buildHistoryRows, diagramMarkers, useElementInstances, useTakenFlows } from '../../api/instance-history'
 import { elementName, useModel } from '../../api/process-model'
-import { isClientError, refetchLiveQueries, useApi, useCommand } from '../../api/query'
+import { isClientError, refetchLiveQueries, useApi } from '../../api/query'
 import { can } from '../../api/server-info'
 import { tenantQuery, useTenant } from '../../api/tenant'
 import { useMigrationTargets } from '../../api/versions'
-import { ConfirmDialog } from '../../components/confirm'
+import { confirmAction } from '../../components/confirm'
 import { type Badge, Diagram } from '../../components/diagram'
-import { Dialog } from '../../components/dialog'
 import { MigrateDialog } from '../../components/migrate-dialog'
 import { usePageActions } from '../../components/page-actions'
 import { Timeline } from '../../components/timeline'
-import { capitalize, describeIncident, formatDuration, formatRoughDuration, plural } from '../../lib/format'
+import { capitalize, describeIncident, formatDuration, formatRoughDuration } from '../../lib/format'
+import { usePageTitle } from '../../lib/page-title'
 import { notify } from '../../lib/toasts'
 import { useNow } from '../../lib/use-now'
 import { Details } from './details'
@@ -29,8 +29,7 @@ export default function InstancePage({ params }: { params: { key: string } }) {
   const [pathname, navigate] = useLocation()
   const elementId = new URLSearchParams(useSearch()).get('at') ?? undefined
   const [until, setUntil] = useState(Infinity)
-  const [isCanceling, setCanceling] = useState(false)
-  const [deleting, setDeleting] = useState(false)
+
   const [migrating, setMigrating] = useState(false)
   const now = useNow()
   const tenant = useTenant()
@@ -65,18 +64,23 @@ export default function InstancePage({ params }: { params: { key: string } }) {
     },
     { discardPrevious: true },
   ).data?.items
-  const cancel = useCommand(
-    () => callApi('cancelProcessInstance', { path: { processInstanceKey: key } }),
-    () => {
-      setCanceling(false)
-      return 'Canceled.'
-    },
-  )
-
-  const remove = useCommand(async () => {
-    await callApi('deleteProcessInstance', { path: { processInstanceKey: key } })
-    navigate('/instances')
-  }, 'Deleted.')
+  const path = { processInstanceKey: key }
+  const cancel = () =>
+    confirmAction({
+      title: `Cancel this ${noun}?`,
+      action: `Cancel the ${noun}`,
+      effect: 'The instance is terminated immediately, with all instances that it called. The history is kept.',
+      success: 'Canceled.',
+      run: () => callApi('cancelProcessInstance', { path }),
+    })
+  const remove = () =>
+    confirmAction({
+      title: `Delete this ${noun}?`,
+      action: `Delete the ${noun}`,
+      effect: 'The instance is removed from the history, with variables, tasks and incidents. This cannot be undone.',
+      success: 'Deleted.',
+      run: () => callApi('deleteProcessInstance', { path }).then(() => navigate('/instances')),
+    })
   const plan = useModificationPlan(model, elementInstances ?? [])
   const migrationTargets = useMigrationTargets(
     instance?.processDefinitionId,
@@ -96,6 +100,7 @@ export default function InstancePage({ params }: { params: { key: string } }) {
   const badges = useMemo(() => badgesOf(historyRows, markers, until), [historyRows, markers, until])
 
   const noun = model?.noun ?? 'instance'
+  usePageTitle(instance?.businessId || key)
   usePageActions(
     `${noun} ${instance?.businessId || key}`,
     instance?.state === 'ACTIVE'
@@ -105,7 +110,7 @@ export default function InstancePage({ params }: { params: { key: string } }) {
             note: describeIncident(i.errorType, i.errorMessage).title,
             run: () => void retryIncident(i).then(refetchLiveQueries, (e: Error) => notify(e.message, 'error')),
           })),
-          ...(can('cancelProcessInstance') ? [{ text: `Cancel this ${noun}`, run: () => setCanceling(true) }] : []),
+          ...(can('cancelProcessInstance') ? [{ text: `Cancel this ${noun}`, run: cancel }] : []),
         ]
       : [],
   )
@@ -189,12 +194,12 @@ export default function InstancePage({ params }: { params: { key: string } }) {
             </button>
           )}
           {instance.state !== 'ACTIVE' && can('deleteProcessInstance') && (
-            <button className="btn danger" onClick={() => setDeleting(true)}>
+            <button className="btn danger" onClick={remove}>
               Delete
             </button>
           )}
           {instance.state === 'ACTIVE' && can('cancelProcessInstance') && (
-            <button className="btn danger" onClick={() => setCanceling(true)}>
+            <button className="btn danger" onClick={cancel}>
               Cancel
             </button>
           )}
@@ -256,35 +261,6 @@ export default function InstancePage({ params }: { params: { key: string } }) {
           active={(elementInstances ?? []).filter((s) => !s.endDate).map((s) => s.elementId)}
           onClose={() => setMigrating(false)}
         />
-      )}
-      {deleting && (
-        <ConfirmDialog
-          title={`Delete this ${noun}?`}
-          confirmLabel={`Delete the ${noun}`}
-          busy={remove.isPending}
-          onConfirm={() => remove.mutate()}
-          onClose={() => setDeleting(false)}
-        >
-          The instance is removed from the history, with variables, tasks and incidents. This cannot be undone.
-        </ConfirmDialog>
-      )}
-      {isCanceling && (
-        <Dialog title={`Cancel this ${noun}?`} onClose={() => setCanceling(false)}>
-          <p>
-            The instance is terminated immediately
-            {called?.some((c) => c.state === 'ACTIVE') &&
-              `, with ${plural(called.filter((c) => c.state === 'ACTIVE').length, 'instance')} that it called`}
-            . The history is kept.
-          </p>
-          <div className="dialog-actions">
-            <button className="btn primary" disabled={cancel.isPending} onClick={() => cancel.mutate()}>
-              Cancel the {noun}
-            </button>
-            <button className="btn" autoFocus onClick={() => setCanceling(false)}>
-              Back
-            </button>
-          </div>
-        </Dialog>
       )}
     </>
   )

@@ -6,6 +6,7 @@ import { buildHistoryRows, diagramMarkers, type ElementInstance, endTime } from 
 import type { Model } from '../../api/process-model'
 import { SimulationCluster } from '../../api/simulation'
 import { Timeline } from '../../components/timeline'
+import { serverNow } from '../../lib/clock'
 import { formatDuration, formatRoughDuration, plural } from '../../lib/format'
 import { parseVariables, toJson } from '../../lib/json'
 import { notify } from '../../lib/toasts'
@@ -86,7 +87,7 @@ export function Simulation({ file, model, onMarkers, onClose }: SimulationProps)
       cluster.current?.close()
       const s = await SimulationCluster.open()
       cluster.current = s
-      startedAt.current = Date.now()
+      startedAt.current = serverNow()
       await s.setClock(startedAt.current)
       const [definition] = (await deploy([file, ...(await loadDependencies(model))], s.callApi)).filter(
         (d) => d.id === model.process,
@@ -108,7 +109,7 @@ export function Simulation({ file, model, onMarkers, onClose }: SimulationProps)
   )
   const historyRows = snapshot ? buildHistoryRows(snapshot.elementInstances, model, []) : []
   return (
-    <Timeline>
+    <Timeline hasControls>
       <div className="timeline-rows simulation">
         <div className="head">
           <h2>Simulation</h2>

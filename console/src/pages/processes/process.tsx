@@ -1,39 +1,43 @@
 import { useMemo, useState } from 'react'
-import { Link, useLocation, useSearch } from 'wouter'
+import { Link, useLocation } from 'wouter'
 import { useStatistics } from '../../api/element-statistics'
-import { compileFilter } from '../../api/instance-filter'
+import { type InstanceFilter, instanceFilterModel, parseInput } from '../../api/instance-filter'
 import { elementName, useModel } from '../../api/process-model'
 import { useApi } from '../../api/query'
 import { sum } from '../../api/series'
 import { can } from '../../api/server-info'
 import { tenantQuery, useTenant } from '../../api/tenant'
+import { type FilterState, useFilter } from '../../api/use-filter'
 import { Diagram } from '../../components/diagram'
-import { FilterBox, InvalidFilter } from '../../components/filter-box'
+import { FilterBox } from '../../components/filter-box'
 import { InstanceList } from '../../components/instance-list'
 import { usePageActions } from '../../components/page-actions'
 import { canRetryAll, confirmRetryAll } from '../../components/retry'
 import { SavedFilters } from '../../components/saved-filters'
 import { StartDialog } from '../../components/start-dialog'
 import { ActivityStrip, Timeline } from '../../components/timeline'
-import { findTimeRange, parseTerms, timeRangeTerm, urlWithTerms, withoutKinds } from '../../lib/filter-terms'
+import { findTimeRange, type Term, termValues, timeRangeTerm, withoutKinds } from '../../lib/filter-terms'
 import { formatCount, plural } from '../../lib/format'
-import { DeleteVersionDialog } from './delete-version-dialog'
+import { usePageTitle } from '../../lib/page-title'
+import { useUrlState } from '../../lib/url-state'
+import { confirmDeleteVersion } from './delete-version'
 import { ElementRanking } from './element-ranking'
-import { buildHeatmap, type Metric, useDurations } from './heatmap'
+import { buildHeatmap, useDurations } from './heatmap'
 import './processes.css'
 
 // Process shows the diagram, statistics and filtered instance list of one process.
 export default function Process({ params }: { params: { id: string } }) {
   const id = decodeURIComponent(params.id)
-  const [pathname, navigate] = useLocation()
-  const search = useSearch()
+  const [query, updateUrl] = useUrlState()
   const [starting, setStarting] = useState(false)
-  const terms = parseTerms(search)
-  const show = (new URLSearchParams(search).get('show') as Metric) || 'counts'
-  const setTerms = (next = terms, change = {}) =>
-    navigate(urlWithTerms(pathname, search, next, change), { replace: true })
+  const state: FilterState<InstanceFilter> = useFilter({
+    ...instanceFilterModel,
+    parse: (text): Term[] => parseInput(text, model?.names ?? {}),
+  })
+  const { terms, setTerms } = state
+  const show = (['time', 'incidents'] as const).find((metric) => metric === query.get('show')) ?? 'counts'
 
-  const valuesOf = (kind: string) => [...new Set(terms.filter((t) => t.kind === kind).map((t) => t.value))]
+  const valuesOf = (kind: string) => termValues(terms, kind)
   const tenants = valuesOf('tenant') // several tenants may have a process with this ID
   const tenant = tenants.length === 1 ? tenants[0] : undefined
   const chosenTenant = useTenant()
@@ -61,7 +65,7 @@ export default function Process({ params }: { params: { id: string } }) {
   const key = definition?.processDefinitionKey
   const model = useModel(key, id)
   const conditions = withoutKinds(terms, 'version')
-  const { filter: compiled, error: syntaxError } = compileFilter(terms)
+  const { filter: compiled, error: syntaxError } = state
   const missingVersion = versions && numbers.find((n) => !matching.some((d) => d.version === n))
   const otherProcess = valuesOf('process').find((other) => other !== id)
   const error =
@@ -110,7 +114,8 @@ export default function Process({ params }: { params: { id: string } }) {
         : conditions,
     )
   }
-  const [deleting, setDeleting] = useState<typeof definition>()
+  const [, navigate] = useLocation()
+  usePageTitle(name)
   const retryAll = () => void confirmRetryAll(filter, noun)
   usePageActions(name, [
     ...(incidentCount && !error && canRetryAll()
@@ -150,10 +155,13 @@ export default function Process({ params }: { params: { id: string } }) {
   const inVersionMenu = selectedVersion && !error ? terms.filter((t) => t.kind === 'version') : []
   const shown = terms.filter((t) => !inVersionMenu.includes(t))
   const tools = (
-    <div className="toolbar">
-      <FilterBox terms={shown} names={model?.names} onChange={(next) => setTerms([...inVersionMenu, ...next])} />
+    <>
+      <FilterBox
+        state={{ ...state, terms: shown, setTerms: (next) => setTerms([...inVersionMenu, ...next]) }}
+        names={model?.names}
+      />
       <SavedFilters />
-    </div>
+    </>
   )
   return (
     <>
@@ -201,7 +209,7 @@ export default function Process({ params }: { params: { id: string } }) {
           </div>
           <span className="grow" />
           {definition && !showsAllVersions && !deleted && can('deleteResource') && (
-            <button className="btn plain" onClick={() => setDeleting(definition)}>
+            <button className="btn plain" onClick={() => confirmDeleteVersion(definition, versions!.items, navigate)}>
               Delete version
             </button>
           )}
@@ -239,7 +247,7 @@ export default function Process({ params }: { params: { id: string } }) {
                 <button
                   key={s}
                   aria-pressed={s === show}
-                  onClick={() => setTerms(terms, { show: s === 'counts' ? undefined : s })}
+                  onClick={() => updateUrl({ show: s === 'counts' ? undefined : s })}
                 >
                   {{ counts: 'Active', time: 'Duration', incidents: 'Incidents' }[s]}
                 </button>
@@ -255,10 +263,10 @@ export default function Process({ params }: { params: { id: string } }) {
             onSelect={(element) => setTerms([...withoutKinds(terms, 'at'), { kind: 'at', value: element }])}
           />
         </div>
-        {error && <InvalidFilter error={error} toolbar={tools} />}
-        {key && !error && (
+        {key && (
           <InstanceList
             filter={filter}
+            filterError={error}
             unfilteredCount={all?.totalItems}
             processId={id}
             noun={noun}
@@ -282,9 +290,7 @@ export default function Process({ params }: { params: { id: string } }) {
           }
         />
       </Timeline>
-      {deleting && (
-        <DeleteVersionDialog version={deleting} versions={versions!.items} onClose={() => setDeleting(undefined)} />
-      )}
+
       {starting && (
         <StartDialog
           process={id}

@@ -2,6 +2,7 @@ import { useLocation } from 'wouter'
 import type { CurrentUser } from '../../api/current-user'
 import { useTasks } from '../../api/tasks'
 import { formatCount } from '../../lib/format'
+import { startOfDay, timeZone } from '../../lib/time-zone'
 import { useNow } from '../../lib/use-now'
 
 // width is the width of the time axis in SVG units.
@@ -20,7 +21,7 @@ export function DueDateTimeline({ user }: { user: CurrentUser }) {
   const tasks = (user.name && mine.length ? mine : open).filter((t) => t.dueDate)
   const overdue = tasks.filter((t) => Date.parse(t.dueDate!) < now).length
   const x = (t: number) => 90 + ((t - now) / day) * ((width - 90) / (days - 0.75))
-  const midnights = Array.from({ length: 7 }, (_, i) => new Date(now).setHours(24 * (i + 1), 0, 0, 0))
+  const midnights = Array.from({ length: 7 }, (_, i) => startOfDay(now, i + 1))
   return (
     <div className="strip">
       <div className="live">{user.name && mine.length ? 'My due dates' : 'Due dates'}</div>
@@ -56,7 +57,7 @@ export function DueDateTimeline({ user }: { user: CurrentUser }) {
           .filter((t) => x(t) > 150)
           .map((t) => (
             <span key={t} style={{ left: `${(100 * (x(t) + 6)) / width}%` }}>
-              {new Date(t).toLocaleDateString(undefined, { weekday: 'short' })}
+              {new Date(t).toLocaleDateString(undefined, { weekday: 'short', timeZone: timeZone.get() })}
             </span>
           ))}
       </figure>

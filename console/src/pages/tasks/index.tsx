@@ -6,6 +6,7 @@ import { useApi } from '../../api/query'
 import { groupByDueDate, type Task, type TaskTab, taskFilter, useTaskInstances, useTasks } from '../../api/tasks'
 import { Timeline } from '../../components/timeline'
 import { UsernameForm } from '../../components/user-menu'
+import { serverNow } from '../../lib/clock'
 import { formatCount, formatDateTime, formatDueDate, formatFullDate } from '../../lib/format'
 import { DueDateTimeline } from './due-date-timeline'
 import { TaskPanel } from './task-panel'
@@ -138,7 +139,7 @@ function TaskDate({ task }: { task: Task }) {
   if (task.completionDate)
     return <time title={formatFullDate(task.completionDate)}>{formatDateTime(task.completionDate)}</time>
   if (!task.dueDate) return null
-  const late = Date.parse(task.dueDate) < Date.now()
+  const late = Date.parse(task.dueDate) < serverNow()
   return (
     <time className={late ? 'error' : ''} title={formatFullDate(task.dueDate)}>
       {formatDueDate(task.dueDate).replace(/^(due|today) /, '')}

@@ -1,0 +1,128 @@
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
+import { useMemo, useState } from 'react'
+import type { Total } from '../lib/format'
+import { toJson } from '../lib/json'
+import { useUrlState } from '../lib/url-state'
+import { ApiError, type ApiRequest, type BodyOf, callApi, type Operation, type ResponseOf } from './client'
+import { can } from './server-info'
+
+// SearchOperation is an operation that returns a page of items.
+export type SearchOperation = {
+  [O in Operation]: [ResponseOf<O>] extends [{ items: unknown[]; page: unknown }] ? O : never
+}[Operation]
+export type ItemOf<O extends Operation> = ResponseOf<O> extends { items: (infer T)[] } ? T : never
+export type FilterOf<O extends Operation> = BodyOf<O> extends { filter?: infer F } ? F : never
+
+export interface Sort {
+  field: string
+  order: 'ASC' | 'DESC'
+}
+
+interface SearchPage<T> {
+  items: T[]
+  page: Total & { endCursor?: string | null }
+}
+
+interface SearchRequest<O extends Operation> extends Omit<ApiRequest<O>, 'body'> {
+  filter?: FilterOf<O>
+  sort?: Sort[]
+}
+
+interface ListOptions<O extends Operation> extends SearchRequest<O> {
+  filterError?: string // prevents the search and is shown instead
+  sortParam?: string // the URL parameter that overrides sort; defaults to "sort"
+  enabled?: boolean
+}
+
+// List is the state of a DataList.
+export interface List<T> {
+  id: string // changes with the filter and the order
+  items: T[]
+  data?: Total // undefined until the first page has loaded
+  error?: Error | null
+  filterError?: string
+  refetch?: () => unknown
+  sort?: Sort
+  setSort?: (sort: Sort) => void
+  hasNextPage?: boolean
+  loadNextPage?: () => void
+  setFirstVisible?: (index: number) => void
+}
+
+const pageSize = 100
+
+async function fetchPage<O extends SearchOperation>(
+  operation: O,
+  { filter, sort, ...request }: SearchRequest<O>,
+  page: { limit: number; after?: string },
+  signal?: AbortSignal,
+) {
+  const body = { filter, sort, page } as BodyOf<O>
+  return (await callApi(operation, { ...request, body }, signal)) as unknown as SearchPage<ItemOf<O>>
+}
+
+// countMatches asks the server for the current number of matches.
+export const countMatches = async <O extends SearchOperation>(operation: O, filter: FilterOf<O>): Promise<Total> =>
+  (await fetchPage(operation, { filter }, { limit: 1 })).page
+
+// fetchAll reads every page of a search. It is for results that a page needs completely, such as a menu of versions.
+export async function fetchAll<O extends SearchOperation>(
+  operation: O,
+  request: SearchRequest<O>,
+  signal?: AbortSignal,
+) {
+  const limit = 1000
+  const all: ItemOf<O>[] = []
+  for (let after: string | undefined; ; ) {
+    const { items, page } = await fetchPage(operation, request, { limit, after }, signal)
+    all.push(...items)
+    if (items.length < limit || !page.endCursor) return all
+    after = page.endCursor
+  }
+}
+
+// useAll is fetchAll with live updates.
+export const useAll = <O extends SearchOperation>(operation: O, request: SearchRequest<O>, enabled = true) =>
+  useQuery({
+    queryKey: ['live', operation, 'all', request],
+    queryFn: ({ signal }) => fetchAll(operation, request, signal),
+    enabled,
+  })
+
+// useList runs a search with cursor paging and live updates. The order is in the URL as "field" or "-field".
+export function useList<O extends SearchOperation>(
+  operation: O,
+  { filterError, sortParam = 'sort', enabled = true, ...request }: ListOptions<O> = {},
+) {
+  const [params, updateUrl] = useUrlState()
+  const chosen = params.get(sortParam)
+  if (chosen) request.sort = [{ field: chosen.replace(/^-/, ''), order: chosen.startsWith('-') ? 'DESC' : 'ASC' }]
+  const isEnabled = enabled && !filterError && can(operation)
+  const query = useInfiniteQuery({
+    queryKey: ['live', operation, 'pages', request, isEnabled],
+    queryFn: ({ pageParam, signal }) =>
+      fetchPage(operation, request, { limit: pageSize, after: pageParam || undefined }, signal),
+    initialPageParam: '',
+    getNextPageParam: (last) => (last.items.length === pageSize ? last.page.endCursor : undefined),
+    enabled: isEnabled,
+    gcTime: 0,
+  })
+  const items = useMemo(() => query.data?.pages.flatMap((p) => p.items) ?? [], [query.data])
+  const [visiblePage, setVisiblePage] = useState(0)
+  return {
+    id: toJson([operation, request, filterError]),
+    items,
+    // visibleItems holds at most 200 items around the viewport, for which a page can load related data.
+    visibleItems: items.slice(visiblePage * pageSize, (visiblePage + 2) * pageSize),
+    setFirstVisible: (index: number) => setVisiblePage(Math.floor(index / pageSize)),
+    data: query.data?.pages[0].page,
+    // A search without permission returns no items, which must not look like an empty list.
+    error: can(operation) ? query.error : new ApiError(403, 'Ask an administrator for access.'),
+    filterError,
+    refetch: query.refetch,
+    sort: request.sort?.[0],
+    setSort: ({ field, order }: Sort) => void updateUrl({ [sortParam]: (order === 'DESC' ? '-' : '') + field }),
+    hasNextPage: query.hasNextPage,
+    loadNextPage: () => void (query.isFetchingNextPage || query.fetchNextPage()),
+  }
+}

@@ -1,0 +1,68 @@
+import type { ReactNode } from 'react'
+import { formatTotal } from '../lib/format'
+import { DataTable, type DataTableProps } from './data-table'
+import { QueryStatus } from './query-status'
+
+interface DataListProps<T> extends DataTableProps<T> {
+  noun: string
+  nouns?: string // the plural, if it is not noun + "s"
+  empty?: ReactNode
+  toolbar?: ReactNode // usually a FilterBox
+  summary?: ReactNode // shown after the total
+  actions?: ReactNode // shown while no row is selected
+  selectionActions?: ReactNode
+  className?: string // defaults to "card"
+}
+
+// DataList shows a list with its toolbar, total, selection and status. It scrolls within the height that it is given.
+export function DataList<T extends object>(props: DataListProps<T>) {
+  const { label, list, noun, nouns = noun + 's', selection, toolbar, className = 'card' } = props
+  const {
+    empty = (
+      <>
+        <b>No results.</b>Remove a condition to see more.
+      </>
+    ),
+  } = props
+  const total = list.data
+  const hasSelection = !!selection && selection.total.totalItems > 0 && !!total
+  const canSelectMore =
+    hasSelection &&
+    !selection.isInverted &&
+    total.totalItems > list.items.length &&
+    list.items.every((item) => selection.has(props.rowKey(item)))
+  return (
+    <section className={`list data-list ${className}`} aria-label={label}>
+      {toolbar && <div className="toolbar">{toolbar}</div>}
+      {list.filterError ? (
+        <p className="empty failed" role="alert">
+          <b>The filter is invalid.</b>
+          {list.filterError}
+        </p>
+      ) : (
+        <>
+          <div className="flex-row count-line">
+            {total && (
+              <span>
+                <b>
+                  {formatTotal(total)} {total.totalItems === 1 ? noun : nouns}
+                </b>
+                {props.summary}
+              </span>
+            )}
+            <span className="grow" />
+            {canSelectMore && (
+              <button className="link" onClick={selection.selectAllMatches}>
+                Select all {formatTotal(total)} that match
+              </button>
+            )}
+            {hasSelection && <span>{formatTotal(selection.total)} selected</span>}
+            {hasSelection ? props.selectionActions : props.actions}
+          </div>
+          <DataTable {...props} />
+          <QueryStatus query={list} subject={nouns} empty={!list.items.length && empty} />
+        </>
+      )}
+    </section>
+  )
+}
