@@ -55,7 +55,7 @@ test('hides actions that the user has no permission for', async () => {
 test('an administrator sees all pages', async () => {
   await s.page.context().clearCookies()
   await logIn('admin')
-  assert.equal((await areas()).length, 7)
+  assert.equal((await areas()).length, 9)
   await s.open('/processes/order')
   await s.page.getByRole('button', { name: 'Start', exact: true }).waitFor()
 })

@@ -14,12 +14,15 @@ export async function startProxy(target, prefix = '') {
   const proxy = createServer((incoming, outgoing) => {
     if (!incoming.url.startsWith(prefix + '/')) return outgoing.writeHead(404).end()
     const path = incoming.url.slice(prefix.length)
-    if (process.env.DIST && types[extname(path)] && !path.includes('..') && existsSync(dist + path)) {
-      return outgoing
-        .writeHead(200, { 'Content-Type': types[extname(path)], 'Cache-Control': 'max-age=3600' })
-        .end(readFileSync(dist + path))
-    }
+
     const forwarded = request(target + path, { method: incoming.method, headers: incoming.headers }, (response) => {
+      // Assets are replaced only after the server has answered, so that they fail while it is down.
+      if (process.env.DIST && types[extname(path)] && !path.includes('..') && existsSync(dist + path)) {
+        response.resume()
+        return outgoing
+          .writeHead(200, { 'Content-Type': types[extname(path)], 'Cache-Control': 'max-age=3600' })
+          .end(readFileSync(dist + path))
+      }
       // Only the console's index.html varies by Accept and is HTML.
       const { vary = '', 'content-type': type = '', 'content-security-policy': policy } = response.headers
       if (type.startsWith('text/html') && vary.includes('Accept,')) {

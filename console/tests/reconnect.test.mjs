@@ -10,7 +10,7 @@ test('a page that failed to load recovers when the server restarts', async () =>
   await s.page.getByText('Reconnecting').waitFor()
   await s.page.getByRole('link', { name: 'Decisions' }).click()
   await s.page.getByText('Part of the console failed to load.').waitFor()
-  s.server = await serve('--listen', new URL(s.url).host)
+  s.server = await serve('--listen', new URL(s.server.url).host)
   await s.page.getByText('No decision is deployed.').waitFor()
   s.errors.length = 0 // the browser logs the expected request failures
 })

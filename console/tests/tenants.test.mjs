@@ -84,10 +84,10 @@ test('the timeline separates tenants that share a process ID', async () => {
     ['south', 3],
   ]) {
     await s.open(`/processes/order?tenant=${tenant}`)
-    await s.page.getByLabel(`In the last hour ${started} instances started`).waitFor()
+    await s.page.getByLabel(`In the selected period ${started} instances started`).waitFor()
   }
   await s.open('/processes')
-  await s.page.getByLabel('In the last hour 5 instances started').waitFor()
+  await s.page.getByLabel('In the selected period 5 instances started').waitFor()
 })
 
 test('deletes a version only in its tenant', async () => {

@@ -306,7 +306,7 @@ test('a deployment does not change the version selected for deletion', async () 
   await s.page.getByRole('button', { name: 'Delete version' }).click()
   await s.page.getByText('and the process has no other version').waitFor()
   await s.deploy(['note.bpmn', model('wait-longer').replaceAll('"letter"', '"note"').replace('"Letter"', '"Note"')])
-  await s.page.getByText('and the process has no other version').waitFor({ state: 'detached' })
+  await s.page.locator('option', { hasText: 'Version 2' }).waitFor({ state: 'attached' })
   await s.page.getByRole('button', { name: 'Delete version 1' }).click()
   await s.page.getByText('Version 1 is deleted.').waitFor()
   const { items } = await s.post('/process-definitions/search', {
