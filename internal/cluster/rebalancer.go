@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"slices"
 	"time"
@@ -41,4 +42,46 @@ func leastLoaded(load map[uint64]int) uint64 {
 
 func byLoad(load map[uint64]int) func(a, b uint64) int {
 	return func(a, b uint64) int { return cmp.Compare(load[a], load[b]) }
+}
+
+// NoLeader is the current leader of a partition that no reachable node leads.
+const NoLeader = -1
+
+// Leader holds the node numbers of a partition's leader, now and after rebalancing.
+type Leader struct{ Current, Desired int32 }
+
+// Leaders returns the leaders in the order of the partitions.
+func (c *Cluster) Leaders(ctx context.Context) []Leader {
+	if c.raft == nil {
+		return make([]Leader, len(c.partitions))
+	}
+	return planLeaders(c.Nodes(ctx), len(c.partitions))
+}
+
+// planLeaders moves partitions until the reachable nodes' partition counts differ by at most one.
+func planLeaders(nodes []NodeStatus, partitions int) []Leader {
+	leaders, load := slices.Repeat([]Leader{{NoLeader, NoLeader}}, partitions), map[uint64]int{}
+	for _, n := range nodes {
+		if !n.Unreachable || n.IsLocal {
+			load[uint64(n.Number)] = len(n.Partitions)
+			for _, p := range n.Partitions {
+				leaders[p-1] = Leader{n.Number, n.Number}
+			}
+		}
+	}
+	for moved := len(load) > 0; moved; {
+		moved = false
+		for i, l := range leaders {
+			to := leastLoaded(load)
+			if l.Desired != NoLeader {
+				if load[uint64(l.Desired)]-load[to] < 2 {
+					continue
+				}
+				load[uint64(l.Desired)]--
+			}
+			load[to]++
+			leaders[i].Desired, moved = int32(to), true
+		}
+	}
+	return leaders
 }

@@ -262,7 +262,8 @@ func TestStackdriverLogFormat(t *testing.T) {
 	log, _ := newLogger(&stdout, &stderr, config.Config{LogFormat: "stackdriver", LogLevel: "info"})
 	log.Info("a")
 	log.Warn("b", "level", "debug")
-	for _, want := range []string{`"severity":"INFO","message":"a"`, `"severity":"WARNING","message":"b","level":"debug"`} {
+	for _, want := range []string{`"severity":"INFO","message":"a"`,
+		`"severity":"WARNING","message":"b","level":"debug"`} {
 		if !strings.Contains(stdout.String(), want) || stderr.Len() > 0 {
 			t.Errorf("got stdout %q and stderr %q, want %s on stdout", &stdout, &stderr, want)
 		}

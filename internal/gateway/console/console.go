@@ -77,7 +77,8 @@ func New(o Options) (*Console, error) {
 
 // ServeHTTP serves a request.
 func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if len(c.files) == 0 || strings.HasPrefix(r.URL.Path, "/v2/") || strings.HasPrefix(r.URL.Path, "/v1/") {
+	if len(c.files) == 0 || strings.HasPrefix(r.URL.Path, "/v2/") || strings.HasPrefix(r.URL.Path, "/v1/") ||
+		strings.HasPrefix(r.URL.Path, "/cluster/v2/") {
 		c.options.Next.ServeHTTP(w, r)
 		return
 	}

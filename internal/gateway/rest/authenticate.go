@@ -128,10 +128,22 @@ func (a *API) admit(operation string, r *http.Request) (identity.Principal, iden
 	switch access := a.cluster.Access(principal); {
 	case a.options.Protected && !rule.Public && principal.ID == "":
 		problem = a.unauthorized(a.credentialsHint())
-	case access != nil && !filteredOperations[operation] && !access.Permits(rule, identity.Subject{}):
+	case access != nil && !filteredOperations[operation] && !mayAttempt(access, operation, rule):
 		problem = permissionDenied(operation, identity.Subject{ID: identity.All})
 	}
 	return principal, claims, problem
+}
+
+// mayAttempt reports whether access permits an operation on at least one resource.
+func mayAttempt(access *identity.Access, operation string, rule identity.Rule) bool {
+	switch rule.Resource {
+	case contract.ResourceTypeBackup, contract.ResourceTypeExporter, contract.ResourceTypeSystem:
+		// These resources have no ids, so only a wildcard grant counts. A restore requires changing the mode.
+		all := identity.Subject{ID: identity.All}
+		return access.Permits(rule, all) ||
+			strings.HasPrefix(operation, "changeClusterMode") && access.Permits(identity.RuleOf("restore"), all)
+	}
+	return access.Permits(rule, identity.Subject{})
 }
 
 // requireCaller identifies the caller and rejects anonymous requests if authentication is enabled.

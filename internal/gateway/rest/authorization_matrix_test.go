@@ -55,6 +55,7 @@ var pathSubjects = map[string][2]string{
 	"id":                            {"watch", "*"},
 	"authorizationKey":              {"<grant>", "*"},
 	"batchOperationKey":             {"<batch>", "*"},
+	"backupId":                      {"7", "*"},
 	"documentId":                    {"<document>", "*"},
 }
 
@@ -64,6 +65,10 @@ var sampleRequests = map[string]struct{ id, body string }{
 		`{"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"*","permissionTypes":["READ"]}`},
 	"updateAuthorization": {"",
 		`{"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"b","permissionTypes":["READ"]}`},
+	"takeRuntimeBackup":                 {"", `{"backupId":1}`},
+	"takeRuntimeBackupAsClusterAdmin":   {"", `{"backupId":1}`},
+	"takeHistoryBackup":                 {"", `{"backupId":1}`},
+	"takeHistoryBackupAsClusterAdmin":   {"", `{"backupId":1}`},
 	"pinClock":                          {"", `{"timestamp":4000000000000}`},
 	"createGlobalClusterVariable":       {"", `{"name":"size","value":1}`},
 	"createTenantClusterVariable":       {"", `{"name":"size","value":1}`},
@@ -160,13 +165,15 @@ var wildcardOwners = map[string]identity.Ref{
 
 func newMatrix(t *testing.T) *matrix {
 	s := openWithChecks(t, identity.Checks{Authorizations: true, Tenants: true})
+	backups := backupController(t, s.cluster, t.TempDir(), nil)
+	s = s.withOptions(APIOptions{Protected: true, Maintenance: backups})
 	m := &matrix{t: t, server: s, handlers: NewAPI(s.cluster, APIOptions{}).Handlers()}
 	m.provider = startIdentityProvider(t)
 	provider, err := oidc.New(oidc.Config{Issuer: m.provider.Issuer()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.tokens = s.withOptions(APIOptions{Protected: true, Provider: provider})
+	m.tokens = s.withOptions(APIOptions{Protected: true, Provider: provider, Maintenance: backups})
 	ada := s.as("ada")
 	m.populate(ada)
 
@@ -273,6 +280,9 @@ func (m *matrix) send(op *contract.Operation, principal string) (got testRespons
 		}[op.ID] + "=2020-01-01T00:00:00Z&" +
 			map[string]string{"getGlobalJobStatistics": "to", "getUsageMetrics": "endTime"}[op.ID] + "=2090-01-01T00:00:00Z"
 	}
+	if strings.HasPrefix(op.ID, "changeClusterMode") {
+		path += "?mode=PROCESSING"
+	}
 	path = expandKeys(m.t, path, m.keys)
 	switch {
 	case op.RequestType == formContentType:
@@ -339,6 +349,7 @@ func (m *matrix) revoke(given []*identity.Authorization) {
 
 // tenantlessResources are the resource types that belong to no tenant.
 var tenantlessResources = []identity.Resource{contract.ResourceTypeAuthorization, contract.ResourceTypeBatch,
+	contract.ResourceTypeBackup, contract.ResourceTypeExporter,
 	contract.ResourceTypeDocument, contract.ResourceTypeExpression,
 	contract.ResourceTypeGlobalListener, contract.ResourceTypeGroup, contract.ResourceTypeMappingRule,
 	contract.ResourceTypeRole, contract.ResourceTypeSystem,

@@ -95,6 +95,9 @@ func (a *API) Handlers() *contract.Handlers {
 	identityHandlers{a}.register(h)
 	a.registerGlobalListeners(h)
 	a.registerSystem(h)
+	backupHandlers{a}.register(h)
+	maintenanceHandlers{a}.register(h)
+	(&clusterStatusHandlers{api: a}).register(h)
 	queryHandlers{a}.register(h)
 	a.addTenantChecks(h)
 	return h

@@ -111,7 +111,11 @@ func (s *testServer) send(method, path, body string) testResponse {
 
 func (s *testServer) sendAs(method, path, contentType string, body io.Reader) testResponse {
 	s.t.Helper()
-	r, err := http.NewRequest(method, s.url+path, body)
+	base := s.url
+	if strings.HasPrefix(path, "/cluster/v2/") {
+		base = strings.TrimSuffix(base, Base)
+	}
+	r, err := http.NewRequest(method, base+path, body)
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
@@ -31,4 +32,12 @@ func StripPhysicalTenant(next http.Handler) http.Handler {
 		}
 		stripped.ServeHTTP(w, r)
 	})
+}
+
+// checkPhysicalTenant returns a 404 problem if id is set and names an unknown physical tenant.
+func checkPhysicalTenant(id contract.Opt[string]) error {
+	if err := local.CheckPhysicalTenant(id.Or(local.PhysicalTenant)); err != nil {
+		return problemf(http.StatusNotFound, TitleNotFound, "%v", err)
+	}
+	return nil
 }

@@ -349,7 +349,7 @@ func safeReturnURL(to string) string {
 
 // isNavigation reports whether r is a browser navigation. Plain HTTP has no Sec-Fetch-Mode, so Accept is the fallback.
 func isNavigation(r *http.Request) bool {
-	if r.Method != http.MethodGet || strings.HasPrefix(r.URL.Path, Base+"/") {
+	if r.Method != http.MethodGet || strings.HasPrefix(strings.TrimPrefix(r.URL.Path, "/cluster"), Base+"/") {
 		return false
 	}
 	mode := r.Header.Get("Sec-Fetch-Mode")

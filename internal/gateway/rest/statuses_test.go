@@ -34,7 +34,8 @@ func TestEveryOperationFailsAsListed(t *testing.T) {
 	each(http.StatusBadRequest, func(op *contract.Operation) { expect(op, http.StatusBadRequest, m.sendMalformed(op)) })
 	each(http.StatusNotFound, func(op *contract.Operation) {
 		// A tenant's variables can be created before the tenant.
-		if strings.Contains(op.Path, "{") && !isMemberSearch(op) && op.ID != "createTenantClusterVariable" {
+		if strings.Contains(op.Path, "{") && !isMemberSearch(op) && !isClusterOperation(op) &&
+			op.ID != "createTenantClusterVariable" {
 			expect(op, http.StatusNotFound, m.sendWithIDs(op, "nowhere", "2251799813999999"))
 		}
 	})
@@ -56,7 +57,7 @@ func TestEveryOperationFailsAsListed(t *testing.T) {
 	resume := overloadPartition(m.server, fs, m.keys["plain-task"])
 	defer resume()
 	each(http.StatusServiceUnavailable, func(op *contract.Operation) {
-		if op.Method == http.MethodGet { // not a command; overloaded partitions count as healthy
+		if op.Method == http.MethodGet || isClusterOperation(op) { // not a command, so overload does not affect it
 			return
 		}
 		got, _ := m.send(op, "anonymous")
@@ -120,7 +121,8 @@ func (m *matrix) sendMalformed(op *contract.Operation) testResponse {
 	case op.RequestType != "":
 		return m.server.send(op.Method, placeholder.ReplaceAllString(op.Path, "1"), `[]`)
 	}
-	return m.server.send(op.Method, placeholder.ReplaceAllString(op.Path, "%FF")+"?startTime=never&from=never", "")
+	return m.server.send(op.Method, placeholder.ReplaceAllString(op.Path, "%FF")+
+		"?startTime=never&from=never&prefix=never&soft=never", "")
 }
 
 // sendWithIDs calls an operation with the given ID or key in all path parameters.

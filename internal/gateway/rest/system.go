@@ -83,7 +83,7 @@ func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*cont
 		partitionState = contract.PartitionStateRecovering
 	}
 	broker := contract.BrokerInfo{
-		BrokerID: "0",
+		BrokerID: singleBrokerID,
 		Host:     a.options.Host,
 		Port:     a.options.Port,
 		Version:  Version(a.options.Version),

@@ -72,12 +72,13 @@ func checkContent(dir string) error {
 		case name == "begins":
 			begins = true
 		case name == "reserve", name == nodeFile, name == "copy-arriving": // left by an interrupted first start
+		case name == controlFile:
 		case name == lockFile, name == "lost+found", strings.HasPrefix(name, "."), strings.HasPrefix(name, "read.db"):
 		default:
 			others = append(others, name)
 		}
 	}
-	control, _ := readControl(dir) // an unreadable file counts as unrelated
+	control, _ := readControl(dir) // FinishReplacement reports an unreadable file
 	switch {
 	case control.Pending != "", control.LastChange.ID > 0 && !history: // a purge or online restore was interrupted
 		return nil

@@ -43,17 +43,17 @@ func Problems(operationID string, status int, header http.Header, body []byte) [
 	if !ok && !slices.Contains(universalStatuses, status) {
 		return []string{"the contract does not list this status"}
 	}
-	if status >= 400 {
+	mediaType, _, _ := mime.ParseMediaType(header.Get("Content-Type"))
+	content := asObject(response["content"])
+	if status >= 400 && (mediaType != "application/json" || content[mediaType] == nil) {
 		return doc.checkProblem(status, header, body)
 	}
-	content := asObject(response["content"])
 	if status == http.StatusNoContent || len(content) == 0 {
 		if len(body) > 0 {
 			return []string{"there must be no body"}
 		}
 		return nil
 	}
-	mediaType, _, _ := mime.ParseMediaType(header.Get("Content-Type"))
 	if schemaOf, ok := content["application/json"].(map[string]any); ok &&
 		asObject(schemaOf["schema"])["type"] != "string" {
 		if mediaType != "application/json" {

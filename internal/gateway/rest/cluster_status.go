@@ -1,0 +1,149 @@
+package rest
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/gateway/local"
+)
+
+// clusterStatusHandlers serves the status, topology and leader balance below /cluster/v2.
+type clusterStatusHandlers struct {
+	api           *API
+	rebalances    atomic.Int64 // counts the rebalances since the start
+	lastRebalance atomic.Pointer[contract.ClusterCompletedRebalance]
+}
+
+func (c *clusterStatusHandlers) register(h *contract.Handlers) {
+	h.GetClusterStatus = c.status
+	h.GetClusterUpgradeStatus = c.upgradeStatus
+	h.GetClusterTopology = c.topology
+	h.TriggerClusterRebalance = c.rebalance
+	h.GetClusterRebalance = func(
+		ctx context.Context, _ *contract.GetClusterRebalanceInput,
+	) (*contract.ClusterBalanceResponse, error) {
+		return c.balance(ctx), nil
+	}
+	h.CancelClusterRebalance = func(
+		_ context.Context, _ *contract.CancelClusterRebalanceInput,
+	) (*contract.RebalanceCancellationResponse, error) {
+		return &contract.RebalanceCancellationResponse{}, nil // a rebalance never outlasts its request
+	}
+}
+
+func (c *clusterStatusHandlers) status(
+	ctx context.Context, _ *contract.GetClusterStatusInput,
+) (*contract.WithStatus[contract.ClusterStatusResponse], error) {
+	partitions, failed := c.api.cluster.Partitions(), 0
+	for _, p := range partitions {
+		if p.Err != nil {
+			failed++
+		}
+	}
+	code, status := http.StatusOK, contract.ClusterStatusStatusHealthy
+	switch {
+	case failed == len(partitions), failed == 0 && c.api.cluster.CheckAvailable() != nil:
+		code, status = http.StatusServiceUnavailable, contract.ClusterStatusStatusDown
+	case failed > 0, c.api.options.Maintenance.State().Recovering,
+		slices.ContainsFunc(c.api.cluster.Nodes(ctx), func(n cluster.NodeStatus) bool { return n.Unreachable }):
+		status = contract.ClusterStatusStatusDegraded
+	}
+	return &contract.WithStatus[contract.ClusterStatusResponse]{
+		Status: code, Body: &contract.ClusterStatusResponse{Status: status},
+	}, nil
+}
+
+// upgradeStatus compares the versions of the nodes. Each node converts its data before it serves requests.
+func (c *clusterStatusHandlers) upgradeStatus(
+	ctx context.Context, _ *contract.GetClusterUpgradeStatusInput,
+) (*contract.ClusterUpgradeStatusResponse, error) {
+	status, nodes := contract.ClusterUpgradeStatusStatusMigrated, c.api.cluster.Nodes(ctx)
+	for _, n := range nodes {
+		if n.Unreachable {
+			status = contract.ClusterUpgradeStatusStatusUnknown
+			break
+		}
+		if n.Version != nodes[0].Version {
+			status = contract.ClusterUpgradeStatusStatusMigrationInProgress
+		}
+	}
+	return &contract.ClusterUpgradeStatusResponse{Status: status}, nil
+}
+
+func (c *clusterStatusHandlers) topology(
+	ctx context.Context, _ *contract.GetClusterTopologyInput,
+) (*contract.ClusterTopologyResponse, error) {
+	t, err := c.api.topology(ctx, nil)
+	if err != nil {
+		return nil, err
+	}
+	out := &contract.ClusterTopologyResponse{
+		ClusterID: t.ClusterID, ClusterSize: t.ClusterSize, GatewayVersion: contract.Some(t.GatewayVersion),
+	}
+	tenant := contract.PhysicalTenantTopology{
+		PhysicalTenantID: local.PhysicalTenant, PartitionsCount: t.PartitionsCount,
+		ReplicationFactor: t.ReplicationFactor, LastCompletedChangeID: t.LastCompletedChangeID,
+	}
+	for _, b := range t.Brokers {
+		out.Brokers = append(out.Brokers,
+			contract.ClusterBrokerInfo{BrokerID: b.BrokerID, Host: b.Host, Port: b.Port, Version: b.Version})
+		tenant.Brokers = append(tenant.Brokers,
+			contract.PhysicalTenantBrokerTopology{BrokerID: b.BrokerID, Partitions: b.Partitions})
+	}
+	out.PhysicalTenants = []contract.PhysicalTenantTopology{tenant}
+	return out, nil
+}
+
+func (c *clusterStatusHandlers) balance(ctx context.Context) *contract.ClusterBalanceResponse {
+	out := &contract.ClusterBalanceResponse{
+		State: contract.ClusterBalanceStateBalanced, LastCompletedRebalance: c.lastRebalance.Load(),
+	}
+	for i, leader := range c.api.cluster.Leaders(ctx) {
+		p := contract.ClusterRebalancePartition{
+			PartitionID: int32(i + 1), PhysicalTenantID: local.PhysicalTenant,
+			DesiredLeader: strconv.Itoa(int(leader.Desired)), State: contract.ClusterRebalancePartitionStateBalanced,
+		}
+		if leader.Current != cluster.NoLeader {
+			p.CurrentLeader = contract.Some(strconv.Itoa(int(leader.Current)))
+		}
+		if leader.Current != leader.Desired {
+			p.State, out.State = contract.ClusterRebalancePartitionStateUnbalanced, contract.ClusterBalanceStateUnbalanced
+		}
+		out.Partitions = append(out.Partitions, p)
+	}
+	return out
+}
+
+// rebalance completes at once if no leader has to move, as on a single node, and refuses otherwise.
+func (c *clusterStatusHandlers) rebalance(
+	ctx context.Context, in *contract.TriggerClusterRebalanceInput,
+) (*contract.ClusterBalanceResponse, error) {
+	out, now := c.balance(ctx), time.Now().UTC()
+	if in.DryRun {
+		return out, nil
+	}
+	done := &contract.ClusterCompletedRebalance{
+		StartedAt: now, FinishedAt: now, Result: contract.ClusterCompletedRebalanceResultCompleted,
+	}
+	for _, p := range out.Partitions {
+		if p.State != contract.ClusterRebalancePartitionStateBalanced {
+			return nil, problemf(http.StatusBadRequest, TitleInvalidArgument, "a multi-node cluster rebalances only when "+
+				"a node joins or leaves: run tutti cluster transfer-leader %d %s", p.PartitionID, p.DesiredLeader)
+		}
+		done.Partitions = append(done.Partitions, contract.ClusterRebalanceOperationPartition{
+			PartitionID: p.PartitionID, PhysicalTenantID: p.PhysicalTenantID,
+			CurrentLeader: p.CurrentLeader, DesiredLeader: p.DesiredLeader,
+			Progress: contract.ClusterRebalanceOperationPartitionProgressCompleted,
+			Result:   contract.Some(contract.ClusterRebalanceOperationPartitionResultAlreadyLeader),
+		})
+	}
+	done.RebalanceID, out.LastCompletedRebalance = c.rebalances.Add(1), done
+	c.lastRebalance.Store(done)
+	return out, nil
+}
