@@ -75,7 +75,11 @@ func newTestCluster(partitions int32) *testCluster {
 			kv:     state.NewMemory(),
 			engine: commands.NewEngine(engine.Options{Partition: n, Partitions: partitions}),
 		}
+		checkSuspended := tc.suspensionChecker()
 		p.engine.Tuning().OnEmit = func(r record.Record) {
+			if p.engine.Tuning().BeforeStep == nil { // otherwise the transaction may be discarded
+				checkSuspended(r)
+			}
 			if tc.onRecord != nil {
 				tc.onRecord(r)
 			}

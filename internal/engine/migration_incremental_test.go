@@ -8,6 +8,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/commands"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -213,5 +214,22 @@ func TestPanicDuringMigrationStopsInstance(t *testing.T) {
 		if err := n.runUntilIdle(); err != nil || n.isActive(key) || len(n.violations) > 0 {
 			t.Errorf("after %d rounds: it cannot be canceled: %v %v", at, err, n.violations)
 		}
+	}
+}
+
+func TestTargetDeletedDuringIncrementalMigration(t *testing.T) {
+	tc := newTestCluster(1)
+	tc.partition(1).engine.Tuning().InlineLimit = 1
+	deployText(t, tc, `start s -> user a each="=[1,2,3]"`)
+	key := mustAccept(t, tc, &engine.CreateInstance{ProcessID: "p"}).(*engine.Created).Key
+	deployText(t, tc, `start s -> user a each="=[1,2,3]" -> end e`)
+	target := tc.partition(1).state().Deployments.DefinitionVersion(engine.DefaultTenant, "p", 2).Key
+	migrate := &migration.MigrateInstance{Key: key, Target: target, Mapping: []migration.Mapping{{From: "a", To: "a"}}}
+	request := tc.send(1, migrate, &deployment.DeleteResource{Key: target})[0]
+	if err := tc.runUntilIdle(); err != nil {
+		t.Fatal(err)
+	}
+	if r := tc.replies[request].rejection; r == nil || r.Code != engine.NotFound {
+		t.Errorf("got %v, want NOT_FOUND", r)
 	}
 }

@@ -149,3 +149,19 @@ func TestBatchItemOfSuspendedInstanceFailsAlone(t *testing.T) {
 		t.Errorf("got %+v, want 2 completed items and 1 failed", o)
 	}
 }
+
+// suspensionChecker returns an observer of records that reports elements that start or end in a suspended instance.
+func (tc *testCluster) suspensionChecker() func(record.Record) {
+	isSuspended, newest := map[int64]bool{}, int64(0)
+	return func(r record.Record) {
+		switch r := r.(type) {
+		case *record.ProcessInstance:
+			isSuspended[r.Key] = r.State == engine.StateSuspended
+		case *record.ElementInstance:
+			if isSuspended[r.ProcessInstance] && (r.Key > newest || r.State != engine.StateActive) {
+				tc.violations = append(tc.violations, fmt.Sprintf("%s became %s during a suspension", r.ElementID, r.State))
+			}
+			newest = max(newest, r.Key)
+		}
+	}
+}
