@@ -190,6 +190,7 @@ func (w *dataset) addInstance() {
 		key := w.key()
 		w.evaluations = append(w.evaluations, record.DecisionInstance{
 			Key:                   key,
+			BusinessID:            w.word(),
 			EvaluationKey:         key - 1,
 			EvaluationInstanceKey: fmt.Sprintf("%d-1", key-1),
 			EvaluatedAt:           w.time(),
@@ -223,6 +224,7 @@ func (w *dataset) addElementChildren(e record.ElementInstance) {
 			State:             pick(w, "CREATED", "FAILED", "COMPLETED", "ERROR_THROWN", "TIMED_OUT"),
 			Worker:            w.word(),
 			Retries:           w.rand.Int32N(4) - 1,
+			Priority:          w.rand.Int32N(3) - 1,
 			Deadline:          w.optionalTime(),
 			ErrorMessage:      w.word(),
 			ErrorCode:         w.word(),
@@ -245,6 +247,7 @@ func (w *dataset) addElementChildren(e record.ElementInstance) {
 	if w.rand.IntN(2) == 0 {
 		w.tasks = append(w.tasks, record.UserTask{
 			Key:               w.key(),
+			BusinessID:        w.word(),
 			Name:              w.word(),
 			State:             pick(w, "CREATED", "COMPLETED", "CANCELED"),
 			Assignee:          w.word(),
@@ -316,6 +319,7 @@ func (w *dataset) addElementChildren(e record.ElementInstance) {
 	if w.rand.IntN(3) == 0 {
 		s := record.MessageSubscription{
 			Key:             w.key(),
+			BusinessID:      w.word(),
 			DefinitionKey:   e.DefinitionKey,
 			DefinitionID:    e.DefinitionID,
 			ProcessInstance: e.ProcessInstance,
@@ -334,6 +338,7 @@ func (w *dataset) addElementChildren(e record.ElementInstance) {
 		w.subscriptions = append(w.subscriptions, s)
 		w.correlations = append(w.correlations, record.Correlation{
 			Key:             w.key(),
+			BusinessID:      w.word(),
 			SubscriptionKey: s.Key,
 			MessageKey:      pick(w, w.next, firstKey+7),
 			MessageName:     s.MessageName,

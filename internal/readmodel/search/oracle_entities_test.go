@@ -123,6 +123,7 @@ func (w *dataset) jobRows() *oracle[record.Job] {
 		"state":                    func(r *T) any { return r.State },
 		"worker":                   func(r *T) any { return r.Worker },
 		"retries":                  func(r *T) any { return int64(r.Retries) },
+		"priority":                 func(r *T) any { return int64(r.Priority) },
 		"deadline":                 func(r *T) any { return nilIfZero(r.Deadline) },
 		"errorMessage":             func(r *T) any { return r.ErrorMessage },
 		"errorCode":                func(r *T) any { return r.ErrorCode },
@@ -149,6 +150,7 @@ func (w *dataset) userTasks() *oracle[record.UserTask] {
 		"state":                func(r *T) any { return r.State },
 		"assignee":             func(r *T) any { return r.Assignee },
 		"priority":             func(r *T) any { return int64(r.Priority) },
+		"businessId":           func(r *T) any { return r.BusinessID },
 		"elementId":            func(r *T) any { return r.ElementID },
 		"processDefinitionKey": func(r *T) any { return r.DefinitionKey },
 		"processDefinitionId":  func(r *T) any { return r.DefinitionID },
@@ -205,6 +207,7 @@ func (w *dataset) messageSubscriptions() *oracle[record.MessageSubscription] {
 		"lastUpdatedDate":          func(r *T) any { return r.UpdatedAt },
 		"messageName":              func(r *T) any { return r.MessageName },
 		"correlationKey":           func(r *T) any { return r.CorrelationKey },
+		"businessId":               func(r *T) any { return r.BusinessID },
 		"tenantId":                 func(r *T) any { return r.TenantID },
 	}}
 }
@@ -213,6 +216,7 @@ func (w *dataset) correlationRows() *oracle[record.Correlation] {
 	type T = record.Correlation
 	return &oracle[T]{rows: w.correlations, key: func(r *T) int64 { return r.Key }, values: values[T]{
 		"correlationKey":       func(r *T) any { return r.CorrelationKey },
+		"businessId":           func(r *T) any { return r.BusinessID },
 		"correlationTime":      func(r *T) any { return r.CorrelatedAt },
 		"elementId":            func(r *T) any { return r.ElementID },
 		"elementInstanceKey":   func(r *T) any { return r.ElementInstance },
@@ -262,6 +266,7 @@ func (w *dataset) decisionInstances() *oracle[record.DecisionInstance] {
 		"decisionEvaluationKey":         func(r *T) any { return r.EvaluationKey },
 		"evaluationDate":                func(r *T) any { return r.EvaluatedAt },
 		"evaluationFailure":             func(r *T) any { return r.Failure },
+		"businessId":                    func(r *T) any { return r.BusinessID },
 		"state":                         func(r *T) any { return r.State },
 		"decisionDefinitionKey":         func(r *T) any { return r.DefinitionKey },
 		"decisionDefinitionId":          func(r *T) any { return r.DefinitionID },
