@@ -8,7 +8,8 @@ import (
 type Operation struct {
 	ID          string // "createProcessInstance"
 	Method      string // "POST"
-	Path        string // relative to /v2: "/process-instances"
+	Path        string // as in the contract: "/process-instances"
+	FullPath    string // "/v2/process-instances", "/cluster/v2/status"
 	Tag         string // OpenAPI tag: "Process instance"
 	Implemented bool   // if false, the operation responds with 501
 }
@@ -19,7 +20,10 @@ func (c *Cluster) Operations() []Operation {
 	list := make([]Operation, len(contract.Operations))
 	for i := range contract.Operations {
 		o := &contract.Operations[i]
-		list[i] = Operation{ID: o.ID, Method: o.Method, Path: o.Path, Tag: o.Tag, Implemented: o.IsImplemented(handlers)}
+		list[i] = Operation{
+			ID: o.ID, Method: o.Method, Path: o.Path, FullPath: o.FullPath, Tag: o.Tag,
+			Implemented: o.IsImplemented(handlers),
+		}
 	}
 	return list
 }

@@ -107,12 +107,12 @@ func TestEveryRouteRequiresAuthentication(t *testing.T) {
 		switch o.ID {
 		case "getStatus":
 			want = http.StatusNoContent
-		case "getLicense":
+		case "getLicense", "getClusterStatus", "getClusterUpgradeStatus":
 			want = http.StatusOK
 		case "createAdminUser":
 			want = http.StatusForbidden // requires the setup key
 		}
-		if got := request(o.Method, "/v2"+o.Path); got != want {
+		if got := request(o.Method, o.FullPath); got != want {
 			t.Errorf("%s returned %d to an anonymous caller, want %d", o.ID, got, want)
 		}
 	}
