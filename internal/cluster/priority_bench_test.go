@@ -17,18 +17,21 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// BenchmarkActivateByPriority reports the median time that the engine needs to activate ten jobs from a backlog with ten
-// priorities, which new jobs keep at the same size. It then repeats this with the whole backlog leased, and so skipped.
-// TUTTI_MANY sets the size of the large backlog.
+// BenchmarkActivateByPriority reports the median time that the engine needs to activate ten jobs, with a small and a
+// large backlog of ten priorities. TUTTI_MANY sets the large size. Ten jobs are created before each activation:
+//
+//   - waiting: they join the backlog, so old jobs are activated, which a large backlog must read from disk.
+//   - urgent: they overtake the backlog.
+//   - leased: the whole backlog is leased, and so skipped.
 func BenchmarkActivateByPriority(b *testing.B) {
 	many, _ := strconv.Atoi(os.Getenv("TUTTI_MANY"))
 	small, large := newJobBacklog(b, 1000), newJobBacklog(b, max(many, 10_000))
-	compare := func(name string) {
+	compare := func(name string, lowestPriority int) {
 		const rounds = 3000
 		var times [2][]time.Duration
 		for range rounds { // alternating exposes both to the same noise
 			for i, backlog := range []*jobBacklog{small, large} {
-				backlog.add(10)
+				backlog.add(10, lowestPriority)
 				reply, took := backlog.execute(&engine.ActivateJobs{Type: "work", Timeout: 1, Max: 10})
 				if n := len(reply.(*engine.Activated).Jobs); n != 10 {
 					b.Fatalf("activated %d jobs, want 10", n)
@@ -41,10 +44,11 @@ func BenchmarkActivateByPriority(b *testing.B) {
 			b.ReportMetric(float64(times[i][rounds/2].Microseconds()), "µs/"+name+"-"+size)
 		}
 	}
-	compare("waiting")
+	compare("waiting", 0)
+	compare("urgent", 10)
 	small.leaseAll()
 	large.leaseAll()
-	compare("leased")
+	compare("leased", 0)
 }
 
 // jobBacklog is an engine on a journal on disk, without a read model.
@@ -72,7 +76,7 @@ func newJobBacklog(b *testing.B, jobs int) *jobBacklog {
 	backlog := &jobBacklog{b, j, commands.NewEngine(engine.Options{Partition: 1})}
 	backlog.execute(deploy)
 	for range jobs / 250 {
-		backlog.add(250)
+		backlog.add(250, 0)
 	}
 	return backlog
 }
@@ -96,10 +100,10 @@ func (l *jobBacklog) execute(cmds ...engine.Command) (any, time.Duration) {
 	return out.Replies[0].Value, took
 }
 
-func (l *jobBacklog) add(jobs int) {
+func (l *jobBacklog) add(jobs, lowestPriority int) {
 	cmds := make([]engine.Command, jobs)
 	for i := range cmds {
-		cmds[i] = &engine.CreateInstance{ProcessID: "one-task", Variables: fmt.Appendf(nil, `{"n":%d}`, i%10)}
+		cmds[i] = &engine.CreateInstance{ProcessID: "one-task", Variables: fmt.Appendf(nil, `{"n":%d}`, lowestPriority+i%10)}
 	}
 	l.execute(cmds...)
 }
