@@ -173,6 +173,9 @@ type CorrelateMessage struct {
 	Variables      []byte
 	Tenant         string
 	BusinessID     string // see PublishMessage
+	// StartDefinition, if set, restricts the message to the start event of this process definition. Such a message
+	// must have no correlation key and no business id.
+	StartDefinition int64
 }
 
 // Correlated is the response to CorrelateMessage.
@@ -196,6 +199,9 @@ func (c *CorrelateMessage) Message() *state.Message {
 // Execute implements Command.
 func (c *CorrelateMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
 	m := c.Message()
+	if c.StartDefinition != 0 {
+		return startDefinitionByMessage(tx, m, c.StartDefinition)
+	}
 	if !canCorrelate(tx, m) {
 		return nil, rejectNoSubscription(m)
 	}
@@ -214,6 +220,18 @@ func (c *CorrelateMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
 		return &Correlated{m.Key, started, m.Tenant}, nil
 	}
 	return deferred, nil
+}
+
+// startDefinitionByMessage starts one process definition with m, provided that its start event is still subscribed.
+func startDefinitionByMessage(tx *Tx, m *state.Message, definition int64) (any, *Rejection) {
+	model := tx.Definitions.ReadableModel(definition)
+	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
+		if s.Definition == definition && model != nil {
+			m.Key = tx.NewKey()
+			return &Correlated{m.Key, startAtMessageEvent(tx, model, s.Element, m, 0), m.Tenant}, nil
+		}
+	}
+	return nil, rejectNoSubscription(m)
 }
 
 // canCorrelate reports whether a subscription or an unlocked start event matches m.

@@ -77,6 +77,7 @@ func (lc *Lifecycle) activatingElement(n *Node) *Node {
 }
 
 func (lc *Lifecycle) enterStage(n *Node, s state.Stage) {
+	lc.tx.Records.deleteWaitState(n)
 	n.Instance.Stage = s
 	lc.tx.Instances.MarkDirty(n.Instance)
 }
@@ -108,6 +109,7 @@ func (lc *Lifecycle) begin(n *Node) (waits bool, f *Failure) {
 	}
 	lc.tx.Subscriptions.Open(n, catches)
 	lc.enterStage(n, state.Work)
+	lc.tx.Records.EmitWaitState(n)
 	switch {
 	case works:
 	case k.completesInline:

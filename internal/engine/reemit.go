@@ -61,7 +61,9 @@ func (rs *Records) reemitInstanceEntry(e state.Entry) {
 	switch v := e.Value.(type) {
 	case *state.Instance:
 		rs.tx.Instances.cache[v.Key] = &cachedInstance{inst: v, stored: true}
-		rs.EmitInstance(rs.tx.Instances.nodeOrPlaceholder(v), StateActive)
+		n := rs.tx.Instances.nodeOrPlaceholder(v)
+		rs.EmitInstance(n, StateActive)
+		rs.EmitWaitState(n)
 	case *state.Variable:
 		rs.tx.Variables.Emit(rs.tx.Instances.nodeOrPlaceholder(rs.tx.Instances.Get(e.Number(0))), string(e.Key[8:]), v)
 	case *record.Job:

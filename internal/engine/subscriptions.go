@@ -2,6 +2,7 @@ package engine
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
@@ -206,7 +207,7 @@ func (ss *Subscriptions) interrupt(n *Node, element int32, vars []byte) {
 
 // Emit sends a message subscription of n to the read model.
 func (ss *Subscriptions) Emit(n *Node, s *state.ProcessSub, st string) {
-	ss.tx.Emit(&record.MessageSubscription{
+	ss.emitWithProperties(n.Model.Process.Elements[s.Element], &record.MessageSubscription{
 		Key:             s.Key,
 		DefinitionKey:   n.Model.Definition.Key,
 		DefinitionID:    n.Model.Definition.ID,
@@ -221,4 +222,20 @@ func (ss *Subscriptions) Emit(n *Node, s *state.ProcessSub, st string) {
 		UpdatedAt:       ss.tx.now,
 		TenantID:        n.Model.Definition.TenantID,
 	})
+}
+
+// emitWithProperties adds the tool and connector properties of the event el to its subscription, and emits it.
+func (ss *Subscriptions) emitWithProperties(el *bpmn.Element, r *record.MessageSubscription) {
+	for _, p := range el.Properties {
+		switch p.Name {
+		case "io.camunda.tool:name":
+			r.ToolName = p.Value
+		case "inbound.type":
+			r.ConnectorType = p.Value
+		}
+		if strings.HasPrefix(p.Name, "io.camunda.tool:") {
+			r.ToolProperties = append(r.ToolProperties, record.Header(p))
+		}
+	}
+	ss.tx.Emit(r)
 }

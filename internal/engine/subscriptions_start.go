@@ -77,7 +77,7 @@ func (ss *Subscriptions) CloseStartEvents(d *state.Definition) {
 // emitStart sends the subscription of a message start event to the read model. Only partition 1 emits it.
 func (ss *Subscriptions) emitStart(m *Model, el *bpmn.Element, s *state.StartSub, st string) {
 	if ss.tx.isFirstPartition() {
-		ss.tx.Emit(&record.MessageSubscription{
+		ss.emitWithProperties(el, &record.MessageSubscription{
 			Key:           s.Key,
 			DefinitionKey: m.Definition.Key,
 			DefinitionID:  m.Definition.ID,

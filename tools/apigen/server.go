@@ -184,7 +184,10 @@ var patterns = map[string][2]string{
 	`^[^\x00-\x1F\x7F-\x9F]+$`: {"isIdentityID", "an id without control characters"},
 	`^[A-Za-z][A-Za-z0-9_\-:.]{0,99}$`: {"isTag",
 		"a tag that begins with a letter, followed by letters, digits, '_', '-', ':' and '.'"},
-	`^[0-9]+-[0-9]+$`: {"isNumberPair", "two whole numbers joined by '-'"},
+	`^[a-zA-Z0-9_~@.+-]+$`:  {"isASCIIName", "a name of letters (A-Z, a-z), digits and any of _~@.+-"},
+	`^[a-zA-Z0-9_~@.+\-]+$`: {"isASCIIName", "a name of letters (A-Z, a-z), digits and any of _~@.+-"},
+	`^\d*\*$`:               {"isNumberPrefix", "a '*', optionally preceded by digits"},
+	`^[0-9]+-[0-9]+$`:       {"isNumberPair", "two whole numbers joined by '-'"},
 	`^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=)?$`: {"isBase64", "a base64 string"},
 }
 

@@ -12,6 +12,7 @@ type Principal struct {
 	Rules  []string  // ids of the mapping rules that match the caller's token
 	Groups *[]string // group ids from the token; nil means look them up in the directory
 	Role   string    // role of a built-in component, such as the connector runtime; empty otherwise
+	Tool   string    // the MCP tool that made the request, for the audit log; it grants nothing
 }
 
 // Profile lists a principal's direct and inherited memberships.
@@ -86,11 +87,20 @@ func (d *Directory) Access(p *Profile, c Checks) *Access {
 	if p.owners[0].Type == TypeUser {
 		a.user = p.owners[0].ID
 	}
-	for _, owner := range p.owners {
-		a.grants = append(a.grants, d.Grants(owner)...)
-	}
+	a.grants = d.EffectiveGrants(p)
 	return a
 }
+
+// EffectiveGrants returns the authorizations of a principal and of its groups, roles and mapping rules.
+func (d *Directory) EffectiveGrants(p *Profile) (grants []*Authorization) {
+	for _, owner := range p.owners {
+		grants = append(grants, d.Grants(owner)...)
+	}
+	return grants
+}
+
+// ChecksAuthorizations reports whether operations require authorizations. a may be nil.
+func (a *Access) ChecksAuthorizations() bool { return a != nil && !a.unrestricted }
 
 // Caller returns the caller's username (empty for a client) and group ids.
 func (a *Access) Caller() (username string, groups []string) { return a.user, a.groups }

@@ -37,3 +37,20 @@ func (p IDPattern) Check(id string) error {
 	}
 	return nil
 }
+
+// MaxTenantIDLength is the maximum number of characters in the id of a new tenant.
+const MaxTenantIDLength = 31
+
+var defaultTenantIDPattern = regexp.MustCompile(`^[\w.-]*$`)
+
+// CheckTenant applies the rules for the id of a new tenant that go beyond Check. A custom pattern replaces the rule
+// for characters, but not the one for the length.
+func (p IDPattern) CheckTenant(id string) error {
+	if p.custom == nil && !defaultTenantIDPattern.MatchString(id) {
+		return fmt.Errorf("may have letters (A-Z, a-z), digits and any of _.- only, but is '%s'", id)
+	}
+	if n := len([]rune(id)); n > MaxTenantIDLength {
+		return fmt.Errorf("may have at most %d characters, but has %d", MaxTenantIDLength, n)
+	}
+	return nil
+}

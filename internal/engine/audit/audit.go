@@ -96,6 +96,9 @@ func Write(tx *engine.Tx, e *record.Audit, a Action, caller engine.Caller, rejec
 		e.Result, e.Description = "FAIL", string(rejection.Code)
 	}
 	e.ActorType, e.ActorID = caller.Actor()
+	if caller.Tool != "" {
+		e.ChannelType, e.ToolName = "MCP", caller.Tool
+	}
 	tx.Emit(e)
 }
 

@@ -141,6 +141,10 @@ func entriesAfter(tx *engine.Tx, cmd engine.Command, response any, last int64) [
 				},
 			}
 		}
+	case *engine.CorrelateMessage:
+		if started, ok := response.(*engine.Correlated); ok {
+			return audit.InstanceEntry(tx, started.ProcessInstance)
+		}
 	case *engine.SetVariables:
 		return variableEntries(tx, c, last)
 	case *batchop.ResolveInstanceIncidents:

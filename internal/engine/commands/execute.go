@@ -10,11 +10,14 @@ import (
 // Rejections are audited only for missing permissions, and for user tasks and incidents in the wrong state.
 func execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.Rejection) {
 	a, isAudited := audit.Actions[call.Operation]
-	if _, creates := cmd.(*engine.CreateInstance); creates && call.Caller.ID == "" {
+	if _, creates := cmd.(*engine.CreateInstance); creates && call.Caller.ID == "" && call.Caller.Tool == "" {
 		isAudited = false // anonymous creations are very frequent and add nothing to the instance's own record
 	}
 	if c, ok := cmd.(*engine.CompleteJob); ok && c.BusinessID != "" {
 		a, isAudited = audit.Actions["assignProcessInstanceBusinessId"]
+	}
+	if c, ok := cmd.(*engine.CorrelateMessage); ok && c.StartDefinition != 0 {
+		a, isAudited = audit.Actions["createProcessInstance"]
 	}
 	var entries []record.Audit
 	if isAudited {

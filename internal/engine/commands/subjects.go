@@ -110,6 +110,13 @@ func resourceSubject(tx *engine.Tx, key int64) []identity.Subject {
 
 // correlationSubjects returns the processes that a message would start or be correlated to.
 func correlationSubjects(tx *engine.Tx, c *engine.CorrelateMessage) (all []identity.Subject) {
+	if c.StartDefinition != 0 {
+		subject := identity.Subject{Only: []identity.Permission{"CREATE_PROCESS_INSTANCE"}}
+		if model := tx.Definitions.ReadableModel(c.StartDefinition); model != nil {
+			subject.ID = model.Definition.ID
+		}
+		return []identity.Subject{subject}
+	}
 	m := c.Message()
 	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
 		if model := tx.Definitions.ReadableModel(s.Definition); model != nil {

@@ -58,6 +58,9 @@ func (c *ChangeContainer) Execute(tx *engine.Tx, call engine.Call) (any, *engine
 func checkContainer(tx *engine.Tx, container *identity.Container) *engine.Rejection {
 	var errs violations
 	if tx.Globals.Directory().Container(container.Ref) == nil { // existing ids stay valid when the pattern changes
+		if err := tx.Options().IDPattern.CheckTenant(container.ID); err != nil && container.Type == identity.TypeTenant {
+			return engine.Reject(engine.InvalidArgument, "'tenantId' %v.", err)
+		}
 		errs.checkID(displayName(container.Type)+"Id", container.ID, tx.Options().IDPattern)
 	}
 	errs.checkNotBlank("name", container.Name)

@@ -39,6 +39,7 @@ func (m *plan) move(move *instanceMove) *engine.Node {
 	m.moveOwnedEntities(n)
 	tx.Subscriptions.Open(n, move.newEvents)
 	tx.Records.EmitInstance(n, engine.StateActive)
+	tx.Records.EmitWaitState(n)
 	tx.Instances.EndMigration()
 	return n
 }

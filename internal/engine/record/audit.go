@@ -34,6 +34,8 @@ type Audit struct {
 	BatchType       string
 	RelatedType     string // type of a second entity involved, such as an assignee
 	RelatedKey      string
+	ChannelType     string // MCP, or empty for a direct API call
+	ToolName        string // the MCP tool
 }
 
 // Kind implements Record.
@@ -74,4 +76,6 @@ func (r *Audit) Fields(c *codec.Codec) {
 	c.String(&r.BatchType)
 	c.String(&r.RelatedType)
 	c.String(&r.RelatedKey)
+	c.String(&r.ChannelType)
+	c.String(&r.ToolName)
 }

@@ -194,6 +194,11 @@ type MessageSubscription struct {
 	UpdatedAt       int64
 	TenantID        string
 	BusinessID      string // of the process instance when this entity was created
+
+	// From the zeebe:properties of the element.
+	ToolName       string
+	ToolProperties []Header
+	ConnectorType  string
 }
 
 // Kind implements Record.
@@ -217,6 +222,12 @@ func (r *MessageSubscription) Fields(c *codec.Codec) {
 	c.Int64(&r.UpdatedAt)
 	c.String(&r.TenantID)
 	c.String(&r.BusinessID)
+	c.String(&r.ToolName)
+	codec.Slice(c, &r.ToolProperties, func(c *codec.Codec, p *Header) {
+		c.String(&p.Name)
+		c.String(&p.Value)
+	})
+	c.String(&r.ConnectorType)
 }
 
 // Correlation records that a message was correlated to a subscription.

@@ -43,6 +43,7 @@ const (
 	KindAgentDefinition      Kind = 50
 	KindAgentInstance        Kind = 51
 	KindAgentHistoryItem     Kind = 52
+	KindWaitState            Kind = 60
 )
 
 // Record is one entity's new value.
@@ -96,6 +97,8 @@ func New(k Kind) Record {
 		return new(Correlation)
 	case KindDeletion:
 		return new(Deletion)
+	case KindWaitState:
+		return new(WaitState)
 	case KindAudit:
 		return new(Audit)
 	case KindClusterVariable:

@@ -1561,7 +1561,7 @@ func (v *CreateGlobalTaskListenerRequest) decode(r *reader) {
 			}
 		case "id":
 			if r.required(&seen, 5) {
-				v.ID = r.string(&stringRule10)
+				v.ID = r.string(&stringRule8)
 			}
 		default:
 			r.skipUnknown(&fieldsOfCreateGlobalTaskListenerRequest)
@@ -1721,7 +1721,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "decisionEvaluationInstanceKey":
 			if r.optional(&seen, 0) {
-				v.DecisionEvaluationInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) string { return r.string(&stringRule11) })
+				v.DecisionEvaluationInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) string { return r.string(&stringRule10) })
 			}
 		case "state":
 			if r.optional(&seen, 1) {
@@ -5329,7 +5329,7 @@ func (v *SecretResolveRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "references":
 			if r.required(&seen, 0) {
-				v.References = readList(r, &listRule12, func(r *reader) string { return r.string(&stringRule13) })
+				v.References = readList(r, &listRule11, func(r *reader) string { return r.string(&stringRule12) })
 			}
 		default:
 			r.skipUnknown(&fieldsOfSecretResolveRequest)

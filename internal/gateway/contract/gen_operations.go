@@ -207,7 +207,7 @@ type ListRuntimeBackupsInput struct {
 
 func (in *ListRuntimeBackupsInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Prefix = p.queryString("prefix", false, &stringRule14)
+	in.Prefix = p.queryString("prefix", false, &stringRule13)
 	return p.err()
 }
 
@@ -279,7 +279,7 @@ type ListHistoryBackupsInput struct {
 
 func (in *ListHistoryBackupsInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Prefix = p.queryString("prefix", false, &stringRule14)
+	in.Prefix = p.queryString("prefix", false, &stringRule13)
 	in.Verbose = p.queryBool("verbose", false).Or(true)
 	return p.err()
 }
@@ -589,7 +589,7 @@ type GetDecisionInstanceInput struct {
 
 func (in *GetDecisionInstanceInput) decode(q *Request) error {
 	p := params{q: q}
-	in.DecisionEvaluationInstanceKey = p.pathString("decisionEvaluationInstanceKey", &stringRule11)
+	in.DecisionEvaluationInstanceKey = p.pathString("decisionEvaluationInstanceKey", &stringRule10)
 	return p.err()
 }
 
@@ -875,7 +875,7 @@ type GetGlobalTaskListenerInput struct {
 
 func (in *GetGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule10)
+	in.ID = p.pathString("id", &stringRule8)
 	return p.err()
 }
 
@@ -887,7 +887,7 @@ type UpdateGlobalTaskListenerInput struct {
 
 func (in *UpdateGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule10)
+	in.ID = p.pathString("id", &stringRule8)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -899,7 +899,7 @@ type DeleteGlobalTaskListenerInput struct {
 
 func (in *DeleteGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule10)
+	in.ID = p.pathString("id", &stringRule8)
 	return p.err()
 }
 
@@ -2469,7 +2469,7 @@ type ListRuntimeBackupsAsClusterAdminInput struct {
 func (in *ListRuntimeBackupsAsClusterAdminInput) decode(q *Request) error {
 	p := params{q: q}
 	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
-	in.Prefix = p.queryString("prefix", false, &stringRule14)
+	in.Prefix = p.queryString("prefix", false, &stringRule13)
 	return p.err()
 }
 
@@ -2555,7 +2555,7 @@ type ListHistoryBackupsAsClusterAdminInput struct {
 func (in *ListHistoryBackupsAsClusterAdminInput) decode(q *Request) error {
 	p := params{q: q}
 	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
-	in.Prefix = p.queryString("prefix", false, &stringRule14)
+	in.Prefix = p.queryString("prefix", false, &stringRule13)
 	in.Verbose = p.queryBool("verbose", false).Or(true)
 	return p.err()
 }

@@ -2,10 +2,6 @@
 
 package contract
 
-import (
-	"regexp"
-)
-
 var (
 	stringRule1  = stringRule{min: 1, match: isXMLName, shape: "an id that begins with a letter or an underscore, followed by letters, digits, '_', '-' and '.'"}
 	stringRule2  = stringRule{min: 1}
@@ -14,11 +10,10 @@ var (
 	listRule5    = listRule{max: 10}
 	stringRule6  = stringRule{min: 1, max: 100, match: isTag, shape: "a tag that begins with a letter, followed by letters, digits, '_', '-', ':' and '.'"}
 	stringRule7  = stringRule{min: 1, max: 256, match: isIdentityID, shape: "an id without control characters"}
-	stringRule8  = stringRule{min: 1, max: 256, match: regexp.MustCompile("^[a-zA-Z0-9_~@.+-]+$").MatchString, shape: "a match of ^[a-zA-Z0-9_~@.+-]+$"}
+	stringRule8  = stringRule{min: 1, max: 256, match: isASCIIName, shape: "a name of letters (A-Z, a-z), digits and any of _~@.+-"}
 	listRule9    = listRule{max: 100}
-	stringRule10 = stringRule{min: 1, max: 256, match: regexp.MustCompile("^[a-zA-Z0-9_~@.+\\-]+$").MatchString, shape: "a match of ^[a-zA-Z0-9_~@.+\\-]+$"}
-	stringRule11 = stringRule{min: 3, max: 30, match: isNumberPair, shape: "two whole numbers joined by '-'"}
-	listRule12   = listRule{max: 20}
-	stringRule13 = stringRule{max: 256}
-	stringRule14 = stringRule{match: regexp.MustCompile("^\\d*\\*$").MatchString, shape: "a match of ^\\d*\\*$"}
+	stringRule10 = stringRule{min: 3, max: 30, match: isNumberPair, shape: "two whole numbers joined by '-'"}
+	listRule11   = listRule{max: 20}
+	stringRule12 = stringRule{max: 256}
+	stringRule13 = stringRule{match: isNumberPrefix, shape: "a '*', optionally preceded by digits"}
 )

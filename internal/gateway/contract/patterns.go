@@ -28,6 +28,19 @@ func isIdentityID(text string) bool {
 	return text != "" && utf8.ValidString(text) && !strings.ContainsFunc(text, unicode.IsControl)
 }
 
+// isASCIIName matches ^[a-zA-Z0-9_~@.+-]+$.
+func isASCIIName(text string) bool {
+	for i := range len(text) {
+		if !isAlphanumeric(text[i]) && strings.IndexByte("_~@.+-", text[i]) < 0 {
+			return false
+		}
+	}
+	return text != ""
+}
+
+// isNumberPrefix matches ^\d*\*$.
+func isNumberPrefix(text string) bool { return strings.TrimLeft(text, "0123456789") == "*" }
+
 // isTag matches ^[A-Za-z][A-Za-z0-9_\-:.]{0,99}$.
 func isTag(text string) bool {
 	for i := range len(text) {

@@ -10,6 +10,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
 func unauthorized(detail string) *Problem {
@@ -49,6 +50,7 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 		if problem != nil && !directoryTags[op.Tag] && a.cluster.WaitApplied(r.Context()) == nil {
 			principal, claims, problem = a.admit(op.ID, r)
 		}
+		principal.Tool = local.ToolCallFrom(r.Context()).Name
 		if problem == nil {
 			problem = cmp.Or(a.rejectExternallyManaged(op), a.checkSetupKey(op, r))
 		}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
 // registerEventCommands sets the handlers for messages, signals and conditional events.
@@ -39,6 +40,7 @@ func (a *API) registerEventCommands(h *contract.Handlers) {
 			Tenant:         b.TenantID.Value(),
 			BusinessID:     b.BusinessID.Value(),
 		}
+		cmd.StartDefinition = local.ToolCallFrom(ctx).StartDefinition
 		v, err := execute[*engine.Correlated](ctx, a, cmd)
 		if err != nil {
 			return nil, err

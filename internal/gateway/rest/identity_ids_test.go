@@ -60,3 +60,21 @@ func TestPartialWildcardsAreRejected(t *testing.T) {
 	s.runScript(grant + `"ownerId":"*","resourceId":"order"} -> 400 'ownerId' does not support wildcards`)
 	s.runScript(grant + `"ownerId":"robot","resourceId":"*"} -> 201`)
 }
+
+func TestNamesAreRestrictedOnCreationOnly(t *testing.T) {
+	pattern, err := identity.ParseIDPattern(`.+`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	fs := newStallingFS()
+	s := open(t, cluster.Options{FS: fs, IDPattern: pattern}, APIOptions{})
+	s.must("POST", "/tenants", `{"tenantId":"old@b+c","name":"n"}`)
+	s.restarted(t, cluster.Options{FS: fs}).runScript(`
+		PUT /tenants/old@b+c {"name":"renamed"} -> 200
+		POST /tenants {"tenantId":"a@b","name":"n"} -> 400 any of _.- only
+		POST /tenants {"tenantId":"a+b","name":"n"} -> 400 any of _.- only
+		POST /tenants {"tenantId":"a_.-567890123456789012345678901","name":"n"} -> 201
+		POST /tenants {"tenantId":"a_.-5678901234567890123456789012","name":"n"} -> 400 at most 31 characters, but has 32
+		POST /cluster-variables/global {"name":"größe","value":1} -> 400 letters (A-Z, a-z), digits and any of
+		GET /cluster-variables/global/größe -> 404`)
+}

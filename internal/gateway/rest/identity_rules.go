@@ -3,6 +3,7 @@ package rest
 import (
 	"context"
 	"iter"
+	"slices"
 	"strconv"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
@@ -141,6 +142,16 @@ func (ih identityHandlers) registerAuthorizations(h *contract.Handlers) {
 		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Authorizations(), byKey, fields, &in.Body,
 			toAuthorization)
 		return &contract.AuthorizationSearchResult{Page: page, Items: items}, err
+	}
+	h.SearchOwnAuthorizations = func(
+		ctx context.Context, in *contract.SearchOwnAuthorizationsInput,
+	) (*contract.OwnAuthorizationSearchResult, error) {
+		principal, d := requestInfoFrom(ctx).principal, ih.api.cluster.Directory()
+		grants := d.EffectiveGrants(d.Profile(principal))
+		page, items, err := searchInMemory(slices.Values(grants), byKey, fields, &in.Body, toAuthorization)
+		return &contract.OwnAuthorizationSearchResult{
+			Page: page, Items: items, AuthorizationsEnabled: ih.api.cluster.Access(principal).ChecksAuthorizations(),
+		}, err
 	}
 }
 

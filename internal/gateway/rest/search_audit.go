@@ -95,5 +95,7 @@ func toAudit(r *record.Audit) contract.AuditLogResult {
 		BatchOperationType:      contract.NonZero(contract.BatchOperationType(r.BatchType)),
 		RelatedEntityType:       contract.NonZero(contract.AuditLogEntityType(r.RelatedType)),
 		RelatedEntityKey:        contract.NonZero(r.RelatedKey),
+		InboundChannelType:      contract.NonZero(r.ChannelType),
+		InboundChannelToolName:  contract.NonZero(r.ToolName),
 	}
 }

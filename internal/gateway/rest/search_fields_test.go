@@ -167,7 +167,7 @@ var sampleValues = []string{`"2251799813685249"`, `"a"`, `7`, `true`, `"2030-01-
 	`"SERVICE_TASK"`, `"JOB_NO_RETRIES"`, `"BPMN_ELEMENT"`,
 	`"UNSPECIFIED"`, `"EVALUATED"`, `"DECISION_TABLE"`, `"ASSIGN"`, `"SUCCESS"`, `"ANONYMOUS"`, `"USER_TASK"`, `"ADMIN"`,
 	`"RESOLVE_INCIDENT"`, `"2251799813685249-1"`, `"EXTERNAL_AGENT"`, `"IDLE"`, `"USER"`, `"PENDING"`, `["1"]`,
-	`["a"]`, `[{"name":"a","value":"1"}]`,
+	`["a"]`, `"START_EVENT"`, `[{"name":"a","value":"1"}]`,
 	`[{"processInstanceKey":"2251799813685249"}]`}
 
 // filterBy tries every operator on a field and returns how many requests that took.

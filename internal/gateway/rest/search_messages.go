@@ -13,7 +13,7 @@ func (qh queryHandlers) registerMessages(h *contract.Handlers) {
 		ctx context.Context, in *contract.SearchMessageSubscriptionsInput,
 	) (*contract.MessageSubscriptionSearchQueryResult, error) {
 		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).MessageSubscriptions,
-			toMessageSubscription)
+			qh.toMessageSubscription)
 		return &contract.MessageSubscriptionSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.SearchCorrelatedMessageSubscriptions = func(
@@ -24,12 +24,21 @@ func (qh queryHandlers) registerMessages(h *contract.Handlers) {
 	}
 }
 
-func toMessageSubscription(r *record.MessageSubscription) contract.MessageSubscriptionResult {
+func (qh queryHandlers) toMessageSubscription(r *record.MessageSubscription) contract.MessageSubscriptionResult {
 	kind := contract.MessageSubscriptionTypeProcessEvent
 	if r.ElementInstance == 0 {
 		kind = contract.MessageSubscriptionTypeStartEvent
 	}
+	definition, properties := qh.api.unrestricted.DefinitionOf(r), make(map[string]string, len(r.ToolProperties))
+	for _, p := range r.ToolProperties {
+		properties[p.Name] = p.Value
+	}
 	return contract.MessageSubscriptionResult{
+		ProcessDefinitionName:    contract.NonZero(definition.Name),
+		ProcessDefinitionVersion: contract.NonZero(definition.Version),
+		ToolName:                 contract.NonZero(r.ToolName),
+		ToolProperties:           properties,
+		InboundConnectorType:     contract.NonZero(r.ConnectorType),
 		MessageSubscriptionType:  kind,
 		MessageSubscriptionKey:   contract.MessageSubscriptionKey(r.Key),
 		MessageSubscriptionState: contract.MessageSubscriptionState(r.State),

@@ -18,6 +18,23 @@ func (qh queryHandlers) registerResources(h *contract.Handlers) {
 	h.GetResourceContent = func(ctx context.Context, in *contract.GetResourceContentInput) (*contract.Raw, error) {
 		return getByKey(ctx, qh.api, nounResource, in.ResourceKey, qh.getGenericResource, toContent)
 	}
+	h.GetResourceContentBinary = func(
+		ctx context.Context, in *contract.GetResourceContentBinaryInput,
+	) (*contract.Raw, error) {
+		return getByKey(ctx, qh.api, nounResource, in.ResourceKey, qh.getGenericResource,
+			func(r *record.Resource) *contract.Raw {
+				return &contract.Raw{ContentType: "application/octet-stream", Body: r.Content}
+			})
+	}
+	h.SearchResources = func(
+		ctx context.Context, in *contract.SearchResourcesInput,
+	) (*contract.ResourceSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).Resources, toResource)
+		return &contract.ResourceSearchQueryResult{Page: page, Items: items}, err
+	}
+	h.GetFormByKey = func(ctx context.Context, in *contract.GetFormByKeyInput) (*contract.FormResult, error) {
+		return getByKey(ctx, qh.api, "form", in.FormKey, qh.api.view(ctx).DeployedForm, toForm)
+	}
 }
 
 // getGenericResource returns a resource that is not a process, decision or form.

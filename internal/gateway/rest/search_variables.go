@@ -22,6 +22,18 @@ func (qh queryHandlers) registerVariables(h *contract.Handlers) {
 	h.GetVariable = func(ctx context.Context, in *contract.GetVariableInput) (*contract.VariableResult, error) {
 		return getByKey(ctx, qh.api, "variable", in.VariableKey, qh.api.view(ctx).Variable, returningPointer(toVariable))
 	}
+	h.SearchProcessDefinitionVariableNames = func(
+		ctx context.Context, in *contract.SearchProcessDefinitionVariableNamesInput,
+	) (*contract.ProcessDefinitionVariableNameSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body),
+			func(ctx context.Context, q search.Query) (search.Result[string], error) {
+				names, err := qh.api.view(ctx).VariableNames(ctx, int64(in.ProcessDefinitionKey), q)
+				return names, ignoreNotFound(err)
+			}, func(name *string) contract.ProcessDefinitionVariableNameSearchResult {
+				return contract.ProcessDefinitionVariableNameSearchResult{Name: *name}
+			})
+		return &contract.ProcessDefinitionVariableNameSearchQueryResult{Page: page, Items: items}, err
+	}
 }
 
 // maxVariableSize is the size in bytes of the largest variable that the engine accepts.

@@ -20,6 +20,7 @@ func (qh queryHandlers) register(h *contract.Handlers) {
 	qh.registerProcessDefinitions(h)
 	qh.registerProcessInstances(h)
 	qh.registerElementInstances(h)
+	qh.registerWaitStates(h)
 	qh.registerVariables(h)
 	qh.registerJobs(h)
 	qh.registerUserTasks(h)

@@ -175,6 +175,8 @@ var readsByKey = []struct{ operation, path string }{
 	{"getDecisionRequirementsXML", "/decision-requirements/<key>/xml"},
 	{"getResource", "/resources/<key>"},
 	{"getResourceContent", "/resources/<key>/content"},
+	{"getResourceContentBinary", "/resources/<key>/content/binary"},
+	{"getFormByKey", "/forms/<key>"},
 }
 
 func TestUnknownAndInvalidKeys(t *testing.T) {

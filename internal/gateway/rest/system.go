@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
@@ -54,7 +55,7 @@ func (a *API) registerSystem(h *contract.Handlers) {
 				ExportInterval:      "PT1M",
 				MaxJobTypeLength:    projection.MaxJobType,
 				MaxWorkerNameLength: projection.MaxWorker,
-				MaxTenantIDLength:   31,
+				MaxTenantIDLength:   identity.MaxTenantIDLength,
 				MaxUniqueKeys:       projection.MaxMetricRows,
 			},
 		}, nil

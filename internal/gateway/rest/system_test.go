@@ -62,3 +62,13 @@ func TestStatusReportsStoppedCluster(t *testing.T) {
 	}
 	s.expect(s.send("GET", "/status", ""), 503, "stopped")
 }
+
+func TestSystemConfigurationReflectsOptions(t *testing.T) {
+	s := openProtected(t)
+	s.expect(s.withOptions(APIOptions{}).send("GET", "/system/configuration", ""), 200,
+		`{"canLogout":false,"isLoginDelegated":false}`, `{"isMultiTenancyEnabled":false,"maxRequestSize":4194304}`,
+		`"cloud":{"stage":null}`, `"components":{"active":[]}`, `"maxTenantIdLength":31`)
+	configured := s.withOptions(APIOptions{Protected: true, Tenants: true, BodyLimit: 5000}).as("ada")
+	s.expect(configured.send("GET", "/system/configuration", ""), 200,
+		`"canLogout":true`, `{"isMultiTenancyEnabled":true,"maxRequestSize":5000}`)
+}

@@ -23,6 +23,7 @@ const (
 	KindElementInstance             // the key of an element instance in the row's process instance
 	KindOwner                       // the number of an interned Process
 	KindLabels                      // a set of strings, stored in the table label
+	KindExpression                  // a string that is not stored; the name of the column is its SQL expression
 	kindBytes
 )
 
@@ -268,6 +269,16 @@ func (c *columns) Computed(name, field string, kind Kind, value func() int64) {
 		} else {
 			c.args = append(c.args, v)
 		}
+	}
+}
+
+// Expression declares a string that an SQL expression computes. It is valid only in column lists that are not written.
+func (c *columns) Expression(expr, field string, v *string) {
+	switch c.mode {
+	case describing:
+		c.describe(v, Column{Name: expr, Field: field, Kind: KindExpression, selectExpr: expr})
+	case reading:
+		c.args = append(c.args, v)
 	}
 }
 

@@ -52,6 +52,7 @@ func (w *writer) deleteUnusedDefinitions(ctx context.Context) error {
 			`DELETE FROM resource WHERE key = (SELECT resource FROM process_definition d WHERE key = ? AND NOT EXISTS (
 				SELECT 1 FROM process_definition other WHERE other.resource = d.resource AND other.key != d.key))`,
 			"DELETE FROM resource WHERE key = (SELECT resource FROM decision_requirements WHERE key = ?)",
+			"DELETE FROM variable_name WHERE definition = (SELECT id FROM definition WHERE key = ?)",
 			"DELETE FROM agent_definition WHERE definition_key = ?",
 			"DELETE FROM process_definition WHERE key = ?",
 			"DELETE FROM decision_definition WHERE requirements = ?",

@@ -33,7 +33,11 @@ var Audits = defineTable(record.KindAudit, "audit", func(r *record.Audit, c *col
 	c.Interned("batch_type", "batchOperationType", &r.BatchType)
 	c.Interned("related_type", "relatedEntityType", &r.RelatedType)
 	c.String("related_key", "relatedEntityKey", &r.RelatedKey)
+	c.Interned("channel", "inboundChannelType", &r.ChannelType)
+	c.String("tool", "inboundChannelToolName", &r.ToolName)
 },
 	fullIndex("instance", "process_instance", 500_000, 5),
+	partialIndex("channel IS NOT NULL", "channel", "channel", 10_000, 10_000),
+	partialIndex("tool IS NOT NULL", "tool", "tool", 10_000, 500),
 	partialIndex("user_task IS NOT NULL", "user_task", "user_task", 500_000, 5),
 )

@@ -1,6 +1,9 @@
 package projection
 
-import "github.com/tutti-io/tutti/internal/engine/record"
+import (
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+)
 
 // MessageSubscriptions is the table of message subscriptions.
 var MessageSubscriptions = defineTable(record.KindMessageSubscription, "message_subscription",
@@ -14,14 +17,24 @@ var MessageSubscriptions = defineTable(record.KindMessageSubscription, "message_
 		c.String("message_name", "messageName", &r.MessageName)
 		c.String("correlation_key", "correlationKey", &r.CorrelationKey)
 		c.String("business_id", "businessId", &r.BusinessID)
+		c.String("tool", "toolName", &r.ToolName)
+		c.String("connector", "inboundConnectorType", &r.ConnectorType)
+		c.Extra((*subscriptionExtra)(r))
 		c.BeginMutable()
 		c.Interned("state", "messageSubscriptionState", &r.State)
 		c.Time("updated_at", "lastUpdatedDate", &r.UpdatedAt)
 	},
 	fullIndex("instance", "process_instance", 100_000, 2),
 	partialIndex("business_id IS NOT NULL", "business", "business_id", 100_000, 2),
+	partialIndex("tool IS NOT NULL", "tool", "tool", 200, 5),
+	partialIndex("connector IS NOT NULL", "connector", "connector", 10_000, 2_000),
 	partialIndex("state = CREATED", "open", "message_name", 10_000, 200),
 )
+
+// subscriptionExtra encodes the fields of a message subscription that are not searchable.
+type subscriptionExtra record.MessageSubscription
+
+func (r *subscriptionExtra) Fields(c *codec.Codec) { visitHeaders(c, &r.ToolProperties) }
 
 // Correlations is the table of correlated message subscriptions.
 var Correlations = defineTable(record.KindCorrelation, "correlation", func(r *record.Correlation, c *columns) {

@@ -38,6 +38,7 @@ var UserTasks = defineTable(record.KindUserTask, "user_task", func(r *record.Use
 	fullIndex("instance", "process_instance", 500_000, 2),
 	partialIndex("business_id IS NOT NULL", "business", "business_id", 100_000, 2),
 	fullIndex("created", "created_at", 500_000, 2),
+	partialIndex("completed_at IS NULL", "waiting", "completed_at", 20_000, 20_000),
 	partialIndex("state = CREATED", "open", "created_at", 20_000, 2),
 	partialIndex("state = CREATED", "process", "process", 20_000, 20),
 	partialIndex("state = CREATED", "assignee", "assignee", 20_000, 100),

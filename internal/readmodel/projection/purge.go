@@ -10,6 +10,7 @@ func (s *Store) Purge(ctx context.Context) error {
 	return s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 		return w.transaction(ctx, func() {}, func() error {
 			w.trimActiveCache(true)
+			clear(w.storedNames)
 			err := w.exec(ctx, "DELETE FROM block; DELETE FROM block_element; DELETE FROM pending_deletion")
 			if err != nil {
 				return err
@@ -22,7 +23,7 @@ func (s *Store) Purge(ctx context.Context) error {
 					return err
 				}
 			}
-			if err := w.exec(ctx, "DELETE FROM label"); err != nil {
+			if err := w.exec(ctx, "DELETE FROM label; DELETE FROM variable_name"); err != nil {
 				return err
 			}
 			return w.purgeMetrics(ctx)

@@ -40,6 +40,7 @@ var livenessColumns = []struct{ table, column, isLive string }{
 	{"form", "deleted", "deleted = 0"},
 	{"decision_requirements", "deleted", "deleted = 0"},
 	{"decision_definition", "deleted", "deleted = 0"},
+	{"event_wait", "type", "TRUE"},
 	{"cluster_variable", "long", "TRUE"},
 }
 

@@ -17,7 +17,7 @@ const pagesPerStep = 500
 // instanceChildTables lists the tables whose rows are deleted with their process instance.
 var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs.table, UserTasks.table,
 	Incidents.table, MessageSubscriptions.table, Correlations.table,
-	DecisionInstances.table, Audits.table, AgentInstances.table, AgentHistory.table}
+	DecisionInstances.table, Audits.table, AgentInstances.table, AgentHistory.table, EventWaits.table}
 
 // DeleteExpired deletes the root process instances that ended before a time in Unix milliseconds, with their child
 // instances and dependent rows. It uses small transactions and then shrinks the file. It returns the number of deleted

@@ -156,6 +156,9 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	if s.Columns["pending_deletion"] == nil {
 		statements = append(statements, createPendingDeletions)
 	}
+	if s.Columns["variable_name"] == nil {
+		statements = append(statements, createVariableNames, fillVariableNames)
+	}
 	if s.Columns["block"] == nil {
 		statements = append(statements, createBlocks, rebuildBlocks)
 	}

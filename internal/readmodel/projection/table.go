@@ -86,6 +86,7 @@ var tables = []*table{
 	ProcessInstances.table, ElementInstances.table, Variables.table, Jobs.table, UserTasks.table, Incidents.table,
 	MessageSubscriptions.table, Correlations.table, DecisionInstances.table, Audits.table, ClusterVariables.table,
 	BatchOperations.table, BatchItems.table, AgentDefinitions.table, AgentInstances.table, AgentHistory.table,
+	EventWaits.table,
 }
 
 // tableOf maps record kinds to their tables.

@@ -32,6 +32,8 @@ type writer struct {
 	active     map[record.Kind]map[int64]int64 // recently written active rows: key → has_incident
 	changes    changes
 	args       []any
+
+	storedNames map[variableName]bool // a cache of the table variable_name
 }
 
 type tablePartition struct {
@@ -47,6 +49,7 @@ func newWriter(ctx context.Context, conn *sql.Conn) (*writer, error) {
 		active:     map[record.Kind]map[int64]int64{},
 	}
 	w.blocks = blockCounts{}
+	w.storedNames = map[variableName]bool{}
 	for kind := range countedBy {
 		w.active[kind] = map[int64]int64{}
 	}
@@ -128,6 +131,7 @@ func (w *writer) transaction(ctx context.Context, beforeCommit func(), do func()
 	w.trimActiveCache(err != nil)
 	if err != nil {
 		clear(w.changes.metrics.rows)
+		clear(w.storedNames)
 	}
 	if err == nil {
 		w.interner.dirty = false
@@ -168,6 +172,9 @@ func (w *writer) write(ctx context.Context, positions Positions) error {
 		}
 	}
 	if err := w.extendBlocks(ctx, &w.changes.byKind[record.KindProcessInstance]); err != nil {
+		return err
+	}
+	if err := w.writeVariableNames(ctx); err != nil {
 		return err
 	}
 	if err := w.deleteDefinitions(ctx); err != nil {

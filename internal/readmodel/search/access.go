@@ -91,6 +91,7 @@ func (a *Access) processFilter(p Permission) func(projection.Process) bool {
 type accessRule struct {
 	permission       Permission
 	ownerColumn      string // empty if rows are authorized by name and tenant
+	nameColumn       string // set if rows are authorized by name and tenant
 	includesOwnTasks bool   // a user task is also visible to its assignee and candidates
 	isGlobal         bool   // the permission applies to all rows or none
 }
@@ -106,7 +107,9 @@ func byDecision(permission Permission) accessRule {
 }
 
 // byName returns the rule that requires a permission for the row's own name or ID.
-func byName(permission Permission) accessRule { return accessRule{permission: permission} }
+func byName(permission Permission, column string) accessRule {
+	return accessRule{permission: permission, nameColumn: column}
+}
 
 // allOrNone returns the rule under which one permission covers all rows.
 func allOrNone(permission Permission) accessRule {
@@ -198,7 +201,7 @@ func (a *Access) writeNameFilter(b *builder, r accessRule) bool {
 		if !a.Tenants.All {
 			b.WriteString(" AND ")
 		}
-		list("t.name IN ", permitted)
+		list(r.nameColumn+" IN ", permitted)
 	}
 	return true
 }

@@ -120,7 +120,7 @@ func isNarrow(conditions []Condition) bool {
 		}
 		switch c.Field {
 		case "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "userTaskKey",
-			"elementInstanceKey", "businessId":
+			"elementInstanceKey", "businessId", "rootProcessInstanceKey":
 			return true
 		}
 	}

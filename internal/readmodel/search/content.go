@@ -17,6 +17,17 @@ func (v *View) Resource(ctx context.Context, key int64) (*record.Resource, error
 	return r, v.access.authorize(ReadResource, projection.Process{Tenant: r.TenantID, ID: r.ID})
 }
 
+// Resources searches the deployed files other than processes, decisions and forms. It does not read their content.
+func (v *View) Resources(ctx context.Context, q Query) (Result[record.Resource], error) {
+	return find(ctx, v, genericResources, q, nil)
+}
+
+// DefinitionOf returns the process definition of a message subscription that the caller has read.
+func (v *View) DefinitionOf(s *record.MessageSubscription) record.Definition {
+	dict := v.dict()
+	return dict.Definition(dict.DefinitionNumber(s.DefinitionKey))
+}
+
 // ProcessDefinitionXML returns the deployed BPMN of a process definition, or ErrNotFound.
 func (v *View) ProcessDefinitionXML(ctx context.Context, key int64) ([]byte, error) {
 	d, err := v.ProcessDefinition(ctx, key)
@@ -63,6 +74,15 @@ func (v *View) resourceContent(ctx context.Context, resource string, key int64) 
 // Form returns a form, or ErrNotFound.
 func (v *View) Form(ctx context.Context, key int64) (*record.Form, error) {
 	return selectOne(ctx, v, "form", projection.Forms, " WHERE t.key = ?", key)
+}
+
+// DeployedForm is like Form, but requires the permission to read the resource and does not find deleted forms.
+func (v *View) DeployedForm(ctx context.Context, key int64) (*record.Form, error) {
+	f, err := selectOne(ctx, v, "form", projection.Forms, " WHERE t.key = ? AND t.deleted = 0", key)
+	if err != nil {
+		return nil, err
+	}
+	return f, v.access.authorize(ReadResource, projection.Process{Tenant: f.TenantID, ID: f.ID})
 }
 
 // StartForm returns the latest version of a process definition's start form, or nil if it has none. It returns

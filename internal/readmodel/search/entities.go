@@ -11,7 +11,9 @@ var (
 		byProcess(ReadProcessDefinition), requiredField("hasStartForm", kindBool, "(t.start_form IS NOT NULL)"))
 	incidents            = childOfInstance(newEntity("incidents", projection.Incidents, byProcess(ReadProcessInstance)))
 	messageSubscriptions = newEntity("message subscriptions", projection.MessageSubscriptions,
-		byProcess(ReadProcessInstance))
+		byProcess(ReadProcessInstance), subscriptionTypeField(),
+		elementDefinitionField("processDefinitionName", kindString, "name"),
+		elementDefinitionField("processDefinitionVersion", kindNumber, "version"))
 	correlations = newEntity("correlated message subscriptions", projection.Correlations,
 		byProcess(ReadProcessInstance))
 	decisionDefinitions = excludeDeleted(newEntity("decision definitions", projection.DecisionDefinitions,
@@ -20,6 +22,25 @@ var (
 		byDecision(ReadDecisionRequirements)))
 	decisionInstances = newEntity("decision instances", projection.DecisionInstances, byDecision(ReadDecisionInstance))
 )
+
+// subscriptionTypeField returns the field that distinguishes start events, which have no process instance.
+func subscriptionTypeField() *field {
+	f := requiredField("messageSubscriptionType", kindString,
+		"(CASE WHEN t.process_instance IS NULL THEN 'START_EVENT' ELSE 'PROCESS_EVENT' END)")
+	f.hint = func(b *builder, values []operand) {
+		if len(values) == 1 && values[0].v == "START_EVENT" {
+			b.WriteString(" AND t.process_instance IS NULL")
+		}
+	}
+	return f
+}
+
+// genericResources is the searchable entity for deployed files other than processes, decisions and forms.
+var genericResources = func() *entity[record.Resource] {
+	e := newEntity("resources", projection.ResourcesWithoutContent, byName(ReadResource, "t.resource_id"))
+	e.baseCondition = "t.type = 'generic' AND t.deleted = 0"
+	return e
+}()
 
 // excludeDeleted hides the rows that are marked as deleted.
 func excludeDeleted[T any](e *entity[T]) *entity[T] {
@@ -113,7 +134,7 @@ func newVariableEntity(rows *projection.Rows[record.Variable]) *entity[record.Va
 }
 
 func newClusterVariableEntity(rows *projection.Rows[record.ClusterVariable]) *entity[record.ClusterVariable] {
-	return newEntity("cluster variables", rows, byName(ReadClusterVariable), variableValueField,
+	return newEntity("cluster variables", rows, byName(ReadClusterVariable, "t.name"), variableValueField,
 		requiredField("scope", kindString, "(CASE WHEN t.tenant IS NULL THEN 'GLOBAL' ELSE 'TENANT' END)"))
 }
 

@@ -50,6 +50,8 @@ func fieldsForColumn(c projection.Column) []*field {
 	switch c.Kind {
 	case projection.KindBool:
 		f = requiredField(c.Field, kindBool, value).withLiteralTrue()
+	case projection.KindExpression:
+		f = &field{name: c.Field, kind: kindString, filterExpr: c.Name}
 	case projection.KindInterned:
 		f = internedField(c.Field, value)
 	case projection.KindOwner:

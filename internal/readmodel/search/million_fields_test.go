@@ -74,7 +74,7 @@ func BenchmarkMillionFields(b *testing.B) {
 	for _, e := range []interface{ benchmarkFields(*testing.B, *View) }{
 		processInstances, elementInstances, variables, jobs, userTasks, incidents, messageSubscriptions, correlations,
 		decisionInstances, audits, batchItems, batchOperations, processDefinitions, decisionDefinitions,
-		decisionRequirements, clusterVariables,
+		decisionRequirements, clusterVariables, genericResources, jobWaits, userTaskWaits, eventWaits,
 	} {
 		e.benchmarkFields(b, v)
 	}

@@ -60,3 +60,31 @@ func newResult[T any](p *pager, items []T, first, last cursor, total int64) Resu
 	}
 	return r
 }
+
+// readPositions runs a statement that selects keys and their sort values in reading direction. It returns them in the
+// order of the page.
+func (p *pager) readPositions(s *snapshot, page statement) (positions []cursor, err error) {
+	err = s.rows(page.sql, page.args, func(scan func(...any) error) error {
+		c := cursor{values: make([]any, len(p.order.fields)-1)}
+		targets := []any{&c.key}
+		for i := range c.values {
+			targets = append(targets, &c.values[i])
+		}
+		err := scan(targets...)
+		positions = append(positions, c)
+		return err
+	})
+	if p.backwards {
+		slices.Reverse(positions)
+	}
+	return positions, err
+}
+
+// resultAt is like newResult, given the positions of all items.
+func resultAt[T any](p *pager, items []T, positions []cursor, total int64) Result[T] {
+	var first, last cursor
+	if len(positions) > 0 {
+		first, last = positions[0], positions[len(positions)-1]
+	}
+	return newResult(p, items, first, last, total)
+}

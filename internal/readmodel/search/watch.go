@@ -28,7 +28,9 @@ const maxOwnTasks = 1000
 // accessRules maps record kinds to their access rules. A change carries no name, so kinds that are authorized by name,
 // such as cluster variables, require the permission for all names.
 var accessRules = func() map[record.Kind]accessRule {
-	rules := map[record.Kind]accessRule{record.KindResource: byName(ReadResource), record.KindForm: byName(ReadResource)}
+	rules := map[record.Kind]accessRule{record.KindForm: genericResources.rule}
+	addAccessRule(rules, genericResources)
+	addAccessRule(rules, eventWaits)
 	addAccessRule(rules, processDefinitions)
 	addAccessRule(rules, processInstances)
 	addAccessRule(rules, elementInstances)
