@@ -53,7 +53,7 @@ var serverSettings = []setting{
 	{
 		name: "mcp", flag: "mcp", defaultValue: "true",
 		aliases: []string{"camunda.mcp.enabled"},
-		usage:   "enable the MCP server at /mcp/cluster",
+		usage:   "enable the MCP servers at /mcp/cluster and /mcp/processes",
 		set:     boolSetter(func(c *Config) *bool { return &c.MCP }),
 	},
 	{

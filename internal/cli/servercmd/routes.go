@@ -23,6 +23,7 @@ func withExtraRoutes(
 	}
 	if cfg.MCP {
 		mux.Handle(mcp.Path, rest.Protect(allowedHosts(cfg), mcp.NewHandler(api, build.Version)))
+		mux.Handle(mcp.ProcessesPath, rest.Protect(allowedHosts(cfg), mcp.NewProcessesHandler(api, build.Version)))
 	}
 	return rest.StripPhysicalTenant(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if _, pattern := mux.Handler(r); pattern != "" {

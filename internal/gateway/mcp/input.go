@@ -95,10 +95,23 @@ func (t *tool) buildRequest(arguments json.RawMessage) (method, path string, bod
 		return method, path, nil, nil
 	}
 	if t.isSearch() {
+		if err := checkLimit(values["limit"]); err != nil {
+			return "", "", nil, err
+		}
 		values = t.buildSearch(values)
 	}
 	body, err = json.Marshal(values)
 	return method, path, body, err
+}
+
+// checkLimit validates the optional page size of a search.
+func checkLimit(limit any) error {
+	number, _ := limit.(json.Number)
+	if n, err := number.Int64(); limit != nil && (err != nil || n < 0 || n > maxPageSize) {
+		return fmt.Errorf("'limit' must be an integer from 0 to %d, but is %v; use 'after' to fetch more pages",
+			maxPageSize, limit)
+	}
+	return nil
 }
 
 // buildSearch converts arguments to a search body with a filter and a page.

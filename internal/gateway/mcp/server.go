@@ -14,8 +14,11 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
-// Path is the URL path of the MCP endpoint.
-const Path = "/mcp/cluster"
+// The URL paths of the MCP endpoints.
+const (
+	Path          = "/mcp/cluster"
+	ProcessesPath = "/mcp/processes"
+)
 
 // remoteAddressHeader passes the caller's address to the tools. A value sent by the client is overwritten.
 const remoteAddressHeader = "Tutti-Remote-Address"
@@ -23,10 +26,17 @@ const remoteAddressHeader = "Tutti-Remote-Address"
 // NewHandler returns the MCP endpoint for the REST handler api. Large requests and responses use the memory.Process
 // budget.
 func NewHandler(api http.Handler, version string) http.Handler {
+	return serveHTTP(api, newServer(api, version, tools, "Tools for a cluster that runs BPMN processes. "+
+		"To unblock a process instance, find its incident, read the error message, fix the cause, then "+
+		"resolve the incident."))
+}
+
+// newServer returns an MCP server with tools for REST operations.
+func newServer(api http.Handler, version string, tools []tool, instructions string) *mcp.Server {
 	server := mcp.NewServer(&mcp.Implementation{Name: "tutti", Title: "Tutti", Version: version}, &mcp.ServerOptions{
-		Instructions: "Tools for a cluster that runs " +
-			"BPMN processes. To unblock a process instance, find its incident, read the error message, fix the cause, then " +
-			"resolve the incident.",
+		Instructions: instructions,
+		// A stateless server cannot notify clients of changed tools.
+		Capabilities: &mcp.ServerCapabilities{Tools: &mcp.ToolCapabilities{}},
 	})
 	for i := range tools {
 		t := &tools[i]
@@ -38,9 +48,15 @@ func NewHandler(api http.Handler, version string) http.Handler {
 			Annotations: &mcp.ToolAnnotations{ReadOnlyHint: isReadOnly},
 		},
 			func(ctx context.Context, r *mcp.CallToolRequest) (*mcp.CallToolResult, error) {
+				ctx = local.WithToolCall(ctx, local.ToolCall{Name: t.name})
 				return (&call{ctx, api, r.Extra.Header}).runTool(t, r.Params.Arguments), nil
 			})
 	}
+	return server
+}
+
+// serveHTTP returns the HTTP handler of an MCP server, with authentication and request limits.
+func serveHTTP(api http.Handler, server *mcp.Server) http.Handler {
 	tools := limitRequests(mcp.NewStreamableHTTPHandler(func(*http.Request) *mcp.Server { return server },
 		// The SDK's localhost protection is off because rest.Protect covers all paths.
 		&mcp.StreamableHTTPOptions{Stateless: true, JSONResponse: true, DisableLocalhostProtection: true}))
