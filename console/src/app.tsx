@@ -26,6 +26,7 @@ const Process = lazy(() => import('./pages/processes/process'))
 const Instances = lazy(() => import('./pages/instances'))
 const Instance = lazy(() => import('./pages/instance'))
 const Incidents = lazy(() => import('./pages/incidents'))
+const Workers = lazy(() => import('./pages/workers'))
 const Tasks = lazy(() => import('./pages/tasks'))
 const Decisions = lazy(() => import('./pages/decisions'))
 const Models = lazy(() => import('./pages/modeler'))
@@ -72,6 +73,7 @@ function Pages() {
           {/* The key resets the page, so a modification plan or dialog never carries over to another instance. */}
           <Route path="/instances/:key">{(params) => <Instance key={params.key} params={params} />}</Route>
           <Route path="/incidents" component={Incidents} />
+          {can('searchJobs') && <Route path="/workers" component={Workers} />}
           <Route path="/tasks/:key?" component={Tasks} />
           <Route path="/admin/:area?/:id?" component={Admin} />
           {can('searchBatchOperations') && <Route path="/batches" component={Batches} />}

@@ -49,6 +49,7 @@ const pages = {
   '/instances/{instance}': 'Instance history',
   '/instances/{stopped}': 'Retry',
   '/incidents': 'Incidents',
+  '/workers?selected=check-stock': /\d job types/,
   '/tasks/{task}': 'What goes in',
   '/models': 'fulfilment.bpmn',
   '/models/order-fulfilment': 'Simulate',

@@ -186,9 +186,11 @@ test('simulates a draft in a separate cluster with a manual clock', async () => 
 test('evaluates a decision and highlights the matched rules', async () => {
   await s.open('/decisions')
   await s.page.getByLabel('Variables, as JSON').fill('{"amount": 120}')
-  await s.page.getByRole('button', { name: 'Evaluate' }).click()
+  await s.page.getByRole('button', { name: 'Evaluate', exact: true }).click()
   await s.page.getByRole('row', { name: 'Rule 1, matched' }).waitFor()
   await s.page.getByText('= 10', { exact: true }).waitFor()
+  assert.deepEqual((await s.post('/decision-instances/search')).items, [])
+  await s.page.getByRole('button', { name: 'Evaluate and record' }).click()
   await s.page.locator('tr[data-row]').first().click()
   await s.page.getByRole('heading', { name: '10' }).waitFor()
   await s.page.getByRole('row', { name: 'Rule 1, matched' }).waitFor()
@@ -212,7 +214,7 @@ test('deletes several decision instances', async () => {
   await s.page.getByText('2 selected').waitFor()
   await s.page.getByRole('button', { name: 'Delete', exact: true }).click()
   await s.page.getByRole('button', { name: 'Delete 2 decisions' }).click()
-  await s.page.getByRole('heading', { name: 'Decision instances 1' }).waitFor()
+  await s.page.getByText('1 decision instance', { exact: true }).waitFor()
 })
 
 test('redirects Operate and Tasklist URLs', async () => {

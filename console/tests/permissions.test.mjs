@@ -43,7 +43,7 @@ test('hides actions that the user has no permission for', async () => {
   await logIn('mia')
   assert.deepEqual(
     (await areas()).map((a) => a.replace(/[\d+]/g, '')),
-    ['Dashboard', 'Processes', 'Instances', 'Incidents'],
+    ['Dashboard', 'Processes', 'Instances', 'Incidents', 'Workers'],
   )
   await s.open('/processes/order')
   await s.page.getByText('R-1').click()
@@ -55,7 +55,7 @@ test('hides actions that the user has no permission for', async () => {
 test('an administrator sees all pages', async () => {
   await s.page.context().clearCookies()
   await logIn('admin')
-  assert.equal((await areas()).length, 9)
+  assert.equal((await areas()).length, 10)
   await s.open('/processes/order')
   await s.page.getByRole('button', { name: 'Start', exact: true }).waitFor()
 })
@@ -101,7 +101,7 @@ test('a read-only user sees no write actions', async () => {
   await logIn('leo')
   await s.page
     .getByRole('link', { name: 'Open instance' })
-    .or(s.page.getByRole('link', { name: 'Show instances' }))
+    .or(s.page.getByRole('link', { name: 'Show incidents' }))
     .first()
     .waitFor()
   const [{ processInstanceKey }] = jobs

@@ -74,7 +74,7 @@ test('retries selected instances with the keyboard', async () => {
   await s.page.getByText('1 selected').waitFor()
   await s.page.getByRole('button', { name: 'Retry', exact: true }).focus()
   await s.page.keyboard.press('Enter')
-  await s.page.getByRole('button', { name: 'Retry 1 instance' }).press('Enter')
+  await s.page.getByRole('button', { name: 'Retry 1 instance', disabled: false }).press('Enter')
   await s.page.getByText('1 instance of 3').waitFor()
 })
 

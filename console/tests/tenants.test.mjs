@@ -122,7 +122,7 @@ test('separates tenants that share a decision ID', async () => {
   await s.open('/decisions?decision=rate&tenant=north')
   await s.page.getByText('This decision has not been evaluated.').waitFor()
   await s.page.getByRole('button', { name: /^Rate.*south/ }).click()
-  await s.page.getByRole('heading', { name: 'Decision instances 1' }).waitFor()
+  await s.page.getByText('1 decision instance', { exact: true }).waitFor()
 })
 
 test('deployments and signals use the target tenant', async () => {

@@ -180,7 +180,7 @@ test('numbers keep their digits in messages and decisions', async () => {
   assert.equal((await search('variables', { name: 'payment' }))[0].value, big)
   await s.open('/decisions')
   await field('Variables, as JSON').fill(`{"n": ${big}}`)
-  await submit(/v2.*evaluation/, () => button('Evaluate', true).click())
+  await submit(/v2.*evaluation/, () => button('Evaluate and record').click())
   assert.equal((await search('decision-instances', {}))[0].result, big)
 })
 

@@ -92,7 +92,7 @@ test('hides fired timers and lists a multi-instance timer once', async () => {
   await s.open(`/instances/${processInstanceKey}`)
   await s.page.getByRole('listitem').getByText('Reminded').waitFor()
   await s.page.getByRole('listitem').getByText('3 times').waitFor()
-  await s.page.getByRole('tab', { name: 'Timers and messages 1' }).click()
+  await s.page.getByRole('tab', { name: 'Timers and messages' }).click()
   await s.page.getByRole('tabpanel', { name: 'Timers and messages' }).getByText('Close').waitFor()
 })
 

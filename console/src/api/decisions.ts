@@ -3,6 +3,8 @@ import { useApi } from './query'
 
 // DecisionLogic is a parsed DMN decision: a decision table or a literal expression.
 export interface DecisionLogic {
+  xml: string // the whole DMN file
+  graph: DrdNode[]
   name: string
   hitPolicy: string // includes the aggregation
   inputs: { label: string; expression: string }[]
@@ -22,6 +24,26 @@ const childElements = (e: Element, name: string) => [...e.children].filter((c) =
 // textOf returns the trimmed content of the first <text> element below e, or "".
 const textOf = (e?: Element) => descendants(e ?? document.createElement('i'), 'text')[0]?.textContent?.trim() ?? ''
 
+// DrdNode is a decision, input or business knowledge model in a decision requirements diagram.
+export interface DrdNode {
+  id: string
+  name: string
+  isDecision: boolean
+  requires: string[] // IDs
+}
+
+const parseGraph = (doc: Document): DrdNode[] =>
+  ['decision', 'inputData', 'businessKnowledgeModel']
+    .flatMap((tag) => descendants(doc, tag))
+    .map((e) => ({
+      id: e.id,
+      name: e.getAttribute('name') || e.id,
+      isDecision: e.localName === 'decision',
+      requires: ['requiredDecision', 'requiredInput', 'requiredKnowledge']
+        .flatMap((tag) => descendants(e, tag))
+        .map((r) => r.getAttribute('href')?.split('#').at(-1) ?? ''),
+    }))
+
 function parseDecision(xml: string, id: string): DecisionLogic | undefined {
   const doc = new DOMParser().parseFromString(xml, 'application/xml')
   const decision = descendants(doc, 'decision').find((d) => d.getAttribute('id') === id)
@@ -34,6 +56,8 @@ function parseDecision(xml: string, id: string): DecisionLogic | undefined {
     ]),
   )
   return {
+    xml,
+    graph: parseGraph(doc),
     name: decision.getAttribute('name') || id,
     hitPolicy: table
       ? [table.getAttribute('hitPolicy') ?? 'UNIQUE', table.getAttribute('aggregation')]
@@ -91,11 +115,12 @@ function findInputVariables(doc: Document, decision: Element): string[] {
 }
 
 // useDecisionLogic loads the DMN file for a decision definition key and parses the decision with the ID.
-export function useDecisionLogic(definition?: string, id?: string): DecisionLogic | undefined {
-  const { data } = useApi(
+export function useDecisionLogic(definition?: string, id?: string) {
+  const { data, error, refetch } = useApi(
     'getDecisionDefinitionXML',
     { path: { decisionDefinitionKey: definition ?? '' } },
     { enabled: !!definition, immutable: true, discardPrevious: true },
   )
-  return useMemo(() => (data && id ? parseDecision(data as unknown as string, id) : undefined), [data, id])
+  const logic = useMemo(() => (data && id ? parseDecision(data as unknown as string, id) : undefined), [data, id])
+  return { data: logic, error, refetch }
 }

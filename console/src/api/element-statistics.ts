@@ -1,12 +1,12 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { callApi, type Schemas } from './client'
 
 // Statistics holds the instance counts of each element of a process.
 export type Statistics = Schemas['ProcessElementStatisticsResult'][]
 
 // useStatistics sums the element statistics of the given process definitions.
-export function useStatistics(versions: string[], filter: object): Statistics {
-  const { data } = useQuery<Statistics>({
+export function useStatistics(versions: string[], filter: object) {
+  return useQuery<Statistics>({
     queryKey: ['live', 'getProcessDefinitionStatistics', versions, filter],
     queryFn: async ({ signal }) => {
       const each = await Promise.all(
@@ -33,11 +33,9 @@ export function useStatistics(versions: string[], filter: object): Statistics {
       return [...sum.values()]
     },
     enabled: versions.length > 0,
-    placeholderData: keepPreviousData,
   })
-  return (versions.length > 0 && data) || []
 }
 
 // activeCountsByElement returns the number of active instances per element, including those with incidents.
-export const activeCountsByElement = (statistics: Statistics) =>
+export const activeCountsByElement = (statistics: Statistics = []) =>
   new Map(statistics.map((s) => [s.elementId, s.active + s.incidents] as const).filter(([, count]) => count > 0))

@@ -13,13 +13,13 @@ export interface IdleJobs {
   element: string
 }
 
-// useIdleJobs returns up to three job types without a worker. It polls, because jobs become idle without an event.
-export function useIdleJobs(): IdleJobs[] {
-  const { data } = useQuery<IdleJobs[]>({
+// useIdleJobs returns the job types without a worker. It polls, because jobs become idle without an event.
+export function useIdleJobs() {
+  return useQuery<IdleJobs[]>({
     queryKey: ['live', 'idle'],
     queryFn: ({ signal }) => getConsoleJson('/console/idle-jobs', signal),
     enabled: serverInfo.hasConsoleRoutes,
+    initialData: serverInfo.hasConsoleRoutes ? undefined : [],
     refetchInterval: 15_000,
   })
-  return data?.slice(0, 3) ?? []
 }

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { toJson } from '../lib/json'
-import { useApi } from './query'
+import { useAll } from './list'
 
 // InstanceCounts counts active instances. Instances with an incident are included in active.
 export interface InstanceCounts {
@@ -12,9 +12,9 @@ export interface InstanceCounts {
 const none: InstanceCounts = { active: 0, withIncident: 0 }
 
 // useInstanceCounts returns a lookup by process and tenant. The counts are exact; search totals stop at 10,000.
-export function useInstanceCounts(): ((process?: string, tenant?: string) => InstanceCounts) | undefined {
-  const items = useApi('getProcessDefinitionInstanceStatistics', { body: { page: { limit: 5000 } } }).data?.items
-  return useMemo(() => {
+export function useInstanceCounts() {
+  const { data: items, error, refetch } = useAll('getProcessDefinitionInstanceStatistics', { byOffset: true })
+  const data = useMemo(() => {
     if (!items) return
     const counts = new Map<string, InstanceCounts>()
     const key = (...scope: unknown[]) => toJson(scope)
@@ -32,6 +32,7 @@ export function useInstanceCounts(): ((process?: string, tenant?: string) => Ins
         })
       }
     }
-    return (...scope) => counts.get(key(...scope)) ?? none
+    return (...scope: [process?: string, tenant?: string]) => counts.get(key(...scope)) ?? none
   }, [items])
+  return { data, error, refetch }
 }

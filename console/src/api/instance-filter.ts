@@ -11,6 +11,8 @@ export type InstanceFilter = Schemas['ProcessInstanceFilter']
 const states: Record<string, InstanceFilter> = {
   active: { state: 'ACTIVE' },
   incident: { state: 'ACTIVE', hasIncident: true },
+  suspended: { state: 'SUSPENDED' },
+  unfinished: { state: { $in: ['ACTIVE', 'SUSPENDED'] } },
   completed: { state: 'COMPLETED' },
   canceled: { state: 'TERMINATED' },
   finished: { state: { $in: ['COMPLETED', 'TERMINATED'] } },
@@ -101,6 +103,11 @@ export const intersect = (filter: InstanceFilter, extra: InstanceFilter): Instan
   ...filter,
   $or: (filter.$or ?? [{}]).map((alternative) => ({ ...alternative, ...extra })),
 })
+
+// forBatchOperation moves a condition on the parent into the alternatives. Some batch operations ignore it at the top
+// level, and would then apply to more instances than the list shows.
+export const forBatchOperation = ({ parentProcessInstanceKey, ...filter }: InstanceFilter): InstanceFilter =>
+  parentProcessInstanceKey ? intersect(filter, { parentProcessInstanceKey }) : filter
 
 // statesOf returns the states that a filter's state field lists, if any.
 const statesOf = ({ state }: InstanceFilter) =>

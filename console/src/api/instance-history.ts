@@ -1,7 +1,10 @@
+import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { Schemas } from './client'
+import { callApi } from './client'
 import type { Incident } from './incidents'
 import type { Instance } from './instances'
+import { fetchAll } from './list'
 import type { Model } from './process-model'
 import { useApi } from './query'
 import { can } from './server-info'
@@ -19,22 +22,31 @@ export interface HistoryRow {
 }
 
 // maxElementInstances limits the element instances loaded for one process instance.
-const maxElementInstances = 2000
+export const maxElementInstances = 2000
 
-export function useElementInstances(instance?: string, enabled = true): ElementInstance[] | undefined {
-  const { data } = useApi(
-    'searchElementInstances',
-    {
-      body: {
-        filter: { processInstanceKey: instance },
-        sort: [{ field: 'elementInstanceKey', order: 'ASC' }],
-        page: { limit: maxElementInstances },
-      },
+// useElementInstancesQuery returns the first maxElementInstances element instances, and all later ones that are active.
+export const useElementInstancesQuery = (processInstanceKey?: string, enabled = true) =>
+  useQuery({
+    queryKey: ['live', 'elementInstances', { processInstanceKey }],
+    enabled: enabled && !!processInstanceKey,
+    async queryFn({ signal }) {
+      const sort = [{ field: 'elementInstanceKey' as const, order: 'ASC' as const }]
+      const { items, page } = await callApi(
+        'searchElementInstances',
+        { body: { filter: { processInstanceKey }, sort, page: { limit: maxElementInstances } } },
+        signal,
+      )
+      const isPartial = page.totalItems > items.length
+      const active = isPartial
+        ? await fetchAll('searchElementInstances', { filter: { processInstanceKey, state: 'ACTIVE' }, sort }, signal)
+        : []
+      const byKey = new Map([...items, ...active].map((e) => [e.elementInstanceKey, e]))
+      return { items: [...byKey.values()].filter((e) => e.type !== 'PROCESS'), isPartial }
     },
-    { enabled: enabled && !!instance, discardPrevious: true },
-  )
-  return useMemo(() => data?.items.filter((s) => s.type !== 'PROCESS'), [data])
-}
+  })
+
+export const useElementInstances = (instance?: string, enabled = true) =>
+  useElementInstancesQuery(instance, enabled).data?.items
 
 // startTime returns the start of an element instance in Unix milliseconds.
 const startTime = (s: ElementInstance) => Date.parse(s.startDate)

@@ -97,3 +97,14 @@ export interface InstanceSelection {
   count: number
   label: string // such as "3 orders" or "more than 10,000 orders"
 }
+
+// elementInstanceUrl opens a process instance with one of its element instances selected.
+export const elementInstanceUrl = (e: {
+  processInstanceKey: string
+  elementId: string | null
+  elementInstanceKey: string
+}) =>
+  `/instances/${e.processInstanceKey}` +
+  (e.elementId && e.elementInstanceKey !== e.processInstanceKey
+    ? `?at=${encodeURIComponent(e.elementId)}&scope=${e.elementInstanceKey}`
+    : '')

@@ -26,6 +26,7 @@ interface SearchPage<T> {
 interface SearchRequest<O extends Operation> extends Omit<ApiRequest<O>, 'body'> {
   filter?: FilterOf<O>
   sort?: Sort[]
+  byOffset?: boolean // for fetchAll on the statistics that have no cursors
 }
 
 interface ListOptions<O extends Operation> extends SearchRequest<O> {
@@ -54,7 +55,7 @@ const pageSize = 100
 async function fetchPage<O extends SearchOperation>(
   operation: O,
   { filter, sort, ...request }: SearchRequest<O>,
-  page: { limit: number; after?: string },
+  page: { limit: number; after?: string; from?: number },
   signal?: AbortSignal,
 ) {
   const body = { filter, sort, page } as BodyOf<O>
@@ -74,10 +75,15 @@ export async function fetchAll<O extends SearchOperation>(
   const limit = 1000
   const all: ItemOf<O>[] = []
   for (let after: string | undefined; ; ) {
-    const { items, page } = await fetchPage(operation, request, { limit, after }, signal)
+    const { items, page } = await fetchPage(
+      operation,
+      request,
+      request.byOffset ? { limit, from: all.length } : { limit, after },
+      signal,
+    )
     all.push(...items)
-    if (items.length < limit || !page.endCursor) return all
-    after = page.endCursor
+    if (items.length < limit || !(request.byOffset || page.endCursor)) return all
+    after = page.endCursor ?? undefined
   }
 }
 
@@ -126,3 +132,19 @@ export function useList<O extends SearchOperation>(
     loadNextPage: () => void (query.isFetchingNextPage || query.fetchNextPage()),
   }
 }
+
+// completeList presents a result that was loaded completely, such as an aggregate, as a List.
+export const completeList = <T>(
+  { error, refetch }: Pick<List<T>, 'error' | 'refetch'>,
+  items: T[] | undefined,
+): List<T> => ({
+  id: '',
+  items: items ?? [],
+  data: items && { totalItems: items.length },
+  error,
+  refetch,
+})
+
+// chunks splits keys into lists that fit into one $in condition.
+export const chunks = (keys: string[]) =>
+  Array.from({ length: Math.ceil(keys.length / 1000) }, (_, i) => keys.slice(i * 1000, (i + 1) * 1000))

@@ -28,8 +28,6 @@ let isRefreshing = false
 
 // isAffected reports whether a query must be refetched. A query for one instance depends only on that instance.
 function isAffected(queryKey: unknown, changes: Set<string> | 'all'): boolean {
-  // The incidents of an instance include those of the instances that it called.
-  if (toJson(queryKey).includes('searchProcessInstanceIncidents')) return true
   const match = changes !== 'all' && /"processInstanceKey":"(\d+)"/.exec(toJson(queryKey))
   return !match || (changes as Set<string>).has(match[1])
 }

@@ -101,19 +101,21 @@ export function parseModel(xml: string, id?: string): Model {
   return model
 }
 
-// useModel loads and parses the BPMN model for a process definition key and process ID.
-export function useModel(definition?: string, process?: string): Model | undefined {
-  const { data } = useApi(
+export const useModelXml = (definition?: string) =>
+  useApi(
     'getProcessDefinitionXML',
     { path: { processDefinitionKey: definition ?? '' } },
     { enabled: !!definition, immutable: true, discardPrevious: true },
   )
+
+// useModel loads and parses the BPMN model for a process definition key and process ID.
+export function useModel(definition?: string, process?: string): Model | undefined {
+  const { data } = useModelXml(definition)
   return useMemo(() => (data ? parseModel(data as unknown as string, process) : undefined), [data, process])
 }
 
 // elementName returns the name of an element, or its ID if it has no name.
 export const elementName = (model: Model | undefined, id: string) => model?.names[id] || id
-// canActivate reports whether a modification can activate the element.
 
 // canActivate reports whether a process instance modification can activate the element.
 export const canActivate = (model: Model, id: string) =>

@@ -1,5 +1,5 @@
 import { serverNow } from '../lib/clock'
-import { readJson } from '../lib/json'
+import { type JsonObject, readJson } from '../lib/json'
 import { ApiError, type ApiRequest, callApi, type Operation, type ResponseOf } from './client'
 import { deploy } from './deployments'
 import { serverInfo } from './server-info'
@@ -51,6 +51,18 @@ export async function validateResources(files: File[]): Promise<string | undefin
     await deploy(files, cluster.callApi)
   } catch (failure) {
     return (failure as Error).message
+  } finally {
+    cluster.close()
+  }
+}
+
+// simulateDecision evaluates a decision of a DMN file in a temporary cluster, so that it leaves no history.
+export async function simulateDecision(xml: string, decisionDefinitionId: string, variables: JsonObject) {
+  const cluster = await SimulationCluster.open()
+  try {
+    // The file is sent as UTF-8, whatever its XML declaration says.
+    await deploy([new File([xml.replace(/^<\?xml[^>]*>/, '')], 'decision.dmn')], cluster.callApi)
+    return await cluster.callApi('evaluateDecision', { body: { decisionDefinitionId, variables } })
   } finally {
     cluster.close()
   }

@@ -9,11 +9,11 @@ export interface PendingTimer {
 }
 
 // useTimers returns the pending timers of an instance, earliest first. The public API has no timer search.
-export function useTimers(instance: string): PendingTimer[] {
-  const { data } = useQuery<PendingTimer[]>({
+export function useTimers(instance: string) {
+  return useQuery<PendingTimer[]>({
     queryKey: ['live', 'timers', instance],
     queryFn: ({ signal }) => getConsoleJson(`/console/timers?instance=${instance}`, signal),
     enabled: serverInfo.hasConsoleRoutes,
+    initialData: serverInfo.hasConsoleRoutes ? undefined : [],
   })
-  return data ?? []
 }

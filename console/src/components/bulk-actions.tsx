@@ -1,6 +1,6 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { callApi, type Schemas } from '../api/client'
-import { withState } from '../api/instance-filter'
+import { forBatchOperation, withState } from '../api/instance-filter'
 import type { InstanceSelection } from '../api/instances'
 import { countMatches } from '../api/list'
 import type { Model } from '../api/process-model'
@@ -8,7 +8,9 @@ import { useApi } from '../api/query'
 import { can } from '../api/server-info'
 import { useMigrationTargets } from '../api/versions'
 import { describeMatches } from '../lib/format'
+import { notify } from '../lib/toasts'
 import { confirmAction } from './confirm'
+import { suspensionEffect } from './instance-state'
 
 import { MigrateDialog } from './migrate-dialog'
 import { MoveDialog } from './move-dialog'
@@ -19,11 +21,15 @@ type Filter = Schemas['ProcessInstanceFilter']
 // useSelectionInState narrows the selected instances to one state and counts them.
 function useSelectionInState(filter: Filter, state: string, noun: string): InstanceSelection | undefined {
   const narrowed = withState(filter, state)
-  const page = useApi(
+  const { data, error } = useApi(
     'searchProcessInstances',
     { body: { filter: narrowed, page: { limit: 1 } } },
     { enabled: !!narrowed, discardPrevious: true },
-  ).data?.page
+  )
+  const page = data?.page
+  useEffect(() => {
+    if (error) notify(`Could not count the selected instances: ${error.message}`, 'error')
+  }, [!!error])
   if (!narrowed || !page?.totalItems) return
   return { filter: narrowed, count: page.totalItems, label: describeMatches(page, noun) }
 }
@@ -39,9 +45,25 @@ interface BulkActionsProps {
 // filterActions lists the batch operations that need only a filter, with the state of the instances they apply to.
 const filterActions = [
   {
+    verb: 'Suspend',
+    progress: 'Suspending',
+    state: 'active',
+    operation: 'suspendProcessInstancesBatchOperation',
+    tone: '',
+    effect: suspensionEffect,
+  },
+  {
+    verb: 'Resume',
+    progress: 'Resuming',
+    state: 'suspended',
+    operation: 'resumeProcessInstancesBatchOperation',
+    tone: '',
+    effect: 'Jobs are handed out again, and overdue timers fire immediately.',
+  },
+  {
     verb: 'Cancel',
     progress: 'Canceling',
-    state: 'active',
+    state: 'unfinished',
     operation: 'cancelProcessInstancesBatchOperation',
     tone: 'danger',
     effect:
@@ -74,7 +96,7 @@ function FilterActionButton({
         effect: action.effect,
         success: `${action.progress} ${target}.`,
         async run() {
-          const batch = await callApi(action.operation, { body: { filter: narrowed! } })
+          const batch = await callApi(action.operation, { body: { filter: forBatchOperation(narrowed!) } })
           onDone()
           return batch
         },

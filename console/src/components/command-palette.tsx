@@ -1,11 +1,13 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
+import type { Operation } from '../api/client'
 import { containsText } from '../api/filter-conditions'
 import type { Instance } from '../api/instances'
 import { useApi } from '../api/query'
 import { useSavedFilters } from '../api/saved-filters'
 import { can, serverInfo } from '../api/server-info'
 import { tenantQuery } from '../api/tenant'
+import { useLatestVersions } from '../api/versions'
 import { withBasePath } from '../lib/base-path'
 import { formatDateTime } from '../lib/format'
 import { toJson } from '../lib/json'
@@ -15,6 +17,35 @@ import { instanceStatus } from './instance-state'
 import { visibleNavItems } from './navigation'
 import { type Action, currentPageActions, onPaletteOpen } from './page-actions'
 import { docsUrl, showHelp } from './shortcuts'
+
+// destinations lists pages and actions that are not in the main navigation.
+const destinations: { text: string; note: string; to: string; operation: Operation }[] = [
+  {
+    text: 'Migrate instances',
+    note: 'open a process version and select instances',
+    to: '/processes',
+    operation: 'migrateProcessInstancesBatchOperation',
+  },
+  {
+    text: 'Suspend instances',
+    note: 'select them in the list',
+    to: '/instances?state=active',
+    operation: 'suspendProcessInstancesBatchOperation',
+  },
+  {
+    text: 'Resume instances',
+    note: 'select them in the list',
+    to: '/instances?state=suspended',
+    operation: 'resumeProcessInstancesBatchOperation',
+  },
+  { text: 'Go to Users', note: '', to: '/admin/users', operation: 'searchUsers' },
+  { text: 'Go to Groups', note: '', to: '/admin/groups', operation: 'searchGroups' },
+  { text: 'Go to Roles', note: '', to: '/admin/roles', operation: 'searchRoles' },
+  { text: 'Go to Tenants', note: '', to: '/admin/tenants', operation: 'searchTenants' },
+  { text: 'Go to Authorizations', note: '', to: '/admin/authorizations', operation: 'searchAuthorizations' },
+  { text: 'Go to Cluster variables', note: '', to: '/admin/variables', operation: 'searchClusterVariables' },
+  { text: 'Go to Audit log', note: '', to: '/admin/log', operation: 'searchAuditLogs' },
+]
 
 interface PaletteItem {
   group: string
@@ -208,9 +239,7 @@ function usePaletteItems(typed: string, actions: Action[]): PaletteItem[] {
     { body: { filter: { state: 'CREATED', name: like }, page } },
     { enabled: enabled && !isKey, discardPrevious: true },
   ).data?.items
-  const models =
-    useApi('searchProcessDefinitions', { body: { filter: { isLatestVersion: true }, page: { limit: 1000 } } }).data
-      ?.items ?? []
+  const models = useLatestVersions().data ?? []
 
   const views = useSavedFilters()
 
@@ -225,6 +254,7 @@ function usePaletteItems(typed: string, actions: Action[]): PaletteItem[] {
       ? [{ text: 'Read the documentation', note: 'and the API reference', run: () => void window.open(docsUrl) }]
       : []),
     ...visibleNavItems().map((a) => ({ text: `Go to ${a.name}`, note: '', run: to(a.to) })),
+    ...(typed ? destinations : []).filter((d) => can(d.operation)).map((d) => ({ ...d, run: to(d.to) })),
   ]
     .filter((a) => matches(a.text, a.note))
     .map((a) => ({ ...a, group: 'Commands', icon: 'do' as const }))

@@ -1,4 +1,6 @@
 import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer'
+import { useModelXml } from '../api/process-model'
+import { QueryStatus } from './query-status'
 import 'bpmn-js/dist/assets/diagram-js.css'
 import 'bpmn-js/dist/assets/bpmn-js.css'
 import { useEffect, useRef, useState } from 'react'
@@ -133,6 +135,11 @@ export function Diagram({ xml, label, markers = {}, badges = [], selected, onSel
     </>
   )
 }
+
+// ModelStatus takes the place of a diagram whose model has not loaded.
+export const ModelStatus = ({ definition }: { definition?: string }) => (
+  <QueryStatus query={useModelXml(definition)} subject="the diagram" />
+)
 
 // fitToViewport centers the diagram and zooms to fit, up to 125%. left is a margin in pixels.
 export function fitToViewport(viewer: Pick<Viewer, 'get'>, left = 0) {

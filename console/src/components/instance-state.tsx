@@ -9,10 +9,17 @@ export const instanceStatus = ({ state, hasIncident }: InstanceStateFields): [st
     ? ['done', 'Completed']
     : state === 'TERMINATED'
       ? ['done', 'Canceled']
-      : hasIncident
-        ? ['error', 'Incident']
-        : ['run', 'Active']
+      : state === 'SUSPENDED'
+        ? ['wait', hasIncident ? 'Suspended, incident' : 'Suspended']
+        : hasIncident
+          ? ['error', 'Incident']
+          : ['run', 'Active']
 
 export const InstanceState = ({ instance }: { instance: InstanceStateFields }) => (
   <StateLabel status={instanceStatus(instance)} />
 )
+
+// suspensionEffect explains a suspension in confirmations.
+export const suspensionEffect =
+  'Jobs, tasks and timers wait until you resume. Signals, and messages that expire meanwhile, are not received. ' +
+  'Called instances continue unless they are suspended too.'

@@ -7,6 +7,7 @@ import { useCommand } from '../api/query'
 import { useMigrationTargets } from '../api/versions'
 import { plural } from '../lib/format'
 import { Dialog } from './dialog'
+import { QueryStatus } from './query-status'
 
 const migratableElements = (m: Model) =>
   Object.keys(m.types).filter(
@@ -38,7 +39,8 @@ export function MigrateDialog({
   onClose,
 }: MigrateDialogProps) {
   const { processDefinitionKey: _, ...rest } = (selection?.filter ?? {}) as Record<string, unknown>
-  const activeCounts = activeCountsByElement(useStatistics(selection ? [definition] : [], rest))
+  const statistics = useStatistics(selection ? [definition] : [], rest)
+  const activeCounts = activeCountsByElement(statistics.data)
   const active = activeIds ?? [...activeCounts.keys()]
   const many = selection && selection.count > 1
   const label = selection ? selection.label : `this ${noun}`
@@ -132,7 +134,7 @@ export function MigrateDialog({
       <div className="dialog-actions">
         <button
           className="btn primary"
-          disabled={!target || unmappedActive.length > 0 || migrate.isPending}
+          disabled={!target || (selection && !statistics.data) || unmappedActive.length > 0 || migrate.isPending}
           onClick={() => migrate.mutate()}
         >
           Migrate to version {version}
@@ -141,6 +143,7 @@ export function MigrateDialog({
           Back
         </button>
       </div>
+      {statistics.error && <QueryStatus query={statistics} subject="active elements" compact />}
     </Dialog>
   )
 }

@@ -8,6 +8,7 @@ import { useCommand } from '../api/query'
 import { plural } from '../lib/format'
 import { type Badge, Diagram } from './diagram'
 import { Dialog } from './dialog'
+import { QueryStatus } from './query-status'
 
 interface MoveDialogProps {
   selection: InstanceSelection
@@ -22,7 +23,8 @@ export function MoveDialog({ selection, model, noun, onClose, onDone }: MoveDial
   const [from, setFrom] = useState<string>()
   const [to, setTo] = useState<string>()
   const { processDefinitionKey: definition = '', ...rest } = selection.filter as { processDefinitionKey?: string }
-  const activeCounts = activeCountsByElement(useStatistics([definition], rest))
+  const statistics = useStatistics([definition], rest)
+  const activeCounts = activeCountsByElement(statistics.data)
   const countAt = (id: string) => activeCounts.get(id) ?? 0
   const badges: Badge[] = [...activeCounts].map(([elementId, count]) => ({ elementId, text: String(count) }))
   const count = from ? countAt(from) : 0
@@ -81,6 +83,7 @@ export function MoveDialog({ selection, model, noun, onClose, onDone }: MoveDial
           Back
         </button>
       </div>
+      {statistics.error && <QueryStatus query={statistics} subject="active elements" compact />}
     </Dialog>
   )
 }

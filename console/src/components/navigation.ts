@@ -12,6 +12,7 @@ const navItems: { name: string; to: string; key: string; requiresAny: Operation[
   },
   { name: 'Instances', to: '/instances', key: 'n', requiresAny: ['searchProcessInstances'] },
   { name: 'Incidents', to: '/incidents', key: 'i', requiresAny: ['searchIncidents'] },
+  { name: 'Workers', to: '/workers', key: 'w', requiresAny: ['searchJobs'] },
   { name: 'Batch operations', to: '/batches', key: 'b', requiresAny: ['searchBatchOperations'] },
   { name: 'Tasks', to: '/tasks', key: 't', requiresAny: ['searchUserTasks'] },
   { name: 'Decisions', to: '/decisions', key: 'd', requiresAny: ['searchDecisionDefinitions'] },

@@ -51,3 +51,7 @@ export const combineQueries = (...queries: QueryState[]): QueryState => ({
   error: queries.find((q) => q.error)?.error,
   refetch: () => queries.map((q) => q.refetch?.()),
 })
+
+// lookupFailureTitle returns the heading of a page whose entity is missing or forbidden.
+export const lookupFailureTitle = (error: Error, entity: string) =>
+  error instanceof ApiError && error.status === 403 ? 'Permission denied.' : `${entity} not found.`

@@ -1,6 +1,8 @@
+import { startBatchesByKey } from '../api/batch-operations'
 import { callApi } from '../api/client'
+import type { IncidentFilter } from '../api/incident-filter'
 import type { InstanceFilter } from '../api/instance-filter'
-import { countMatches } from '../api/list'
+import { countMatches, fetchAll } from '../api/list'
 import { can } from '../api/server-info'
 import { confirmAction } from './confirm'
 
@@ -24,6 +26,26 @@ export function confirmRetryAll(instances: InstanceFilter, noun = 'instance', on
         onStarted?.()
         return batch
       },
+    }),
+  })
+}
+
+// confirmRetryIncidents retries the instances of the matching open incidents. A batch operation cannot filter by error
+// type or creation time, so it gets the keys of the instances.
+export function confirmRetryIncidents(incidents: IncidentFilter, onStarted?: () => void) {
+  let keys: string[] = []
+  confirmAction({
+    noun: 'instance',
+    async count() {
+      const matches = await fetchAll('searchIncidents', { filter: { ...incidents, state: 'ACTIVE' } })
+      keys = [...new Set(matches.map((i) => i.processInstanceKey))]
+      return { totalItems: keys.length }
+    },
+    describe: (target) => ({
+      action: `Retry ${target}`,
+      effect: 'Every open incident in these instances is retried once, in one batch operation per 1,000 instances.',
+      success: `Retrying ${target}.`,
+      run: () => startBatchesByKey('resolveIncidentsBatchOperation', keys).finally(onStarted),
     }),
   })
 }

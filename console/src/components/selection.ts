@@ -27,3 +27,7 @@ export function useSelection(list: List<unknown>) {
     clear: () => store(none),
   }
 }
+
+// keyCondition returns the condition on the key field that narrows the list's filter to a selection.
+export const keyCondition = ({ keys, isInverted }: RowSelection) =>
+  !isInverted ? { $in: keys } : keys.length ? { $notIn: keys } : undefined

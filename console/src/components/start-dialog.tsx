@@ -4,10 +4,12 @@ import { callApi } from '../api/client'
 import { refetchLiveQueries, useApi } from '../api/query'
 import { tenantField, tenants, useTenant } from '../api/tenant'
 import { loadScopeVariables } from '../api/variables'
+import { useLatestVersions } from '../api/versions'
 import { formatDateTime } from '../lib/format'
 import { parseVariables, toJson } from '../lib/json'
 import { Dialog } from './dialog'
 import type { FormHandle } from './form'
+import { QueryStatus } from './query-status'
 
 const Form = lazy(() => import('./form').then((m) => ({ default: m.Form })))
 
@@ -28,22 +30,17 @@ export function StartDialog({ process, definition, tenant: owner, onClose }: Sta
   const [text, setText] = useState('{}')
   const [errorText, setErrorText] = useState('')
   const [busy, setBusy] = useState(false)
-  const { data: definitions } = useApi('searchProcessDefinitions', {
-    body: {
-      filter: { isLatestVersion: true, state: 'ACTIVE' },
-      sort: [{ field: 'name', order: 'ASC' }],
-      page: { limit: 500 },
-    },
-  })
-  const latest = definitions?.items.find((d) =>
+  const definitionsQuery = useLatestVersions('ACTIVE')
+  const definitions = definitionsQuery.data
+  const latest = definitions?.find((d) =>
     picked
       ? d.processDefinitionId === picked.id && d.tenantId === picked.tenant
       : !process || d.processDefinitionId === process,
   )
   const selected = latest?.processDefinitionId ?? process ?? ''
   const processOf = (key?: string) =>
-    definitions?.items
-      .filter((d) => d.processDefinitionKey === key)
+    definitions
+      ?.filter((d) => d.processDefinitionKey === key)
       .map((d) => ({ id: d.processDefinitionId, tenant: d.tenantId }))[0]
   // Pins the default against list changes.
   useEffect(() => pick((current) => current ?? processOf(latest?.processDefinitionKey)), [latest])
@@ -127,7 +124,7 @@ export function StartDialog({ process, definition, tenant: owner, onClose }: Sta
               value={latest?.processDefinitionKey}
               onChange={(e) => pick(processOf(e.currentTarget.value))}
             >
-              {definitions?.items.map((d) => (
+              {definitions?.map((d) => (
                 <option key={d.processDefinitionKey} value={d.processDefinitionKey}>
                   {d.name || d.processDefinitionId}
                   {!tenant && tenants().length > 1 && `, ${d.tenantId}`}
@@ -183,6 +180,7 @@ export function StartDialog({ process, definition, tenant: owner, onClose }: Sta
           </button>
         </div>
       </form>
+      {definitionsQuery.error && <QueryStatus query={definitionsQuery} subject="processes" compact />}
     </Dialog>
   )
 }

@@ -23,7 +23,7 @@ export const dismissToast = (id: number) => setToasts(toasts.filter((n) => n.id 
 // notify shows a toast with an optional link. Only toasts with the default tone close automatically.
 export function notify(text: string, tone: Toast['tone'] = 'run', href?: string) {
   const id = nextId++
-  setToasts([...toasts.slice(-2), { id, text, tone, href }])
+  setToasts([...toasts.filter((t) => tone !== 'error' || t.text !== text).slice(-2), { id, text, tone, href }])
   if (tone === 'run') setTimeout(dismissToast, href ? 10000 : 5000, id)
 }
 

@@ -7,7 +7,6 @@ import { InstanceList } from '../components/instance-list'
 import { SavedFilters } from '../components/saved-filters'
 import { ActivityStrip, Timeline } from '../components/timeline'
 import { findTimeRange, timeRangeTerm, withoutKinds } from '../lib/filter-terms'
-import './processes/processes.css'
 
 const { fields } = instanceFilterModel
 const model: typeof instanceFilterModel = {
@@ -21,7 +20,7 @@ export default function AllInstances() {
   const { terms, setTerms } = state
   return (
     <>
-      <main className="all-instances">
+      <main className="all-instances list-page">
         <h1>Instances</h1>
         <InstanceList
           filter={state.filter}

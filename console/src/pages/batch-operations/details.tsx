@@ -1,29 +1,16 @@
-import { useState } from 'react'
 import { Link } from 'wouter'
-import {
-  type BatchOperation,
-  type BatchOperationItem,
-  batchOperationTitle,
-  isInProgress,
-  processedCount,
-} from '../../api/batch-operations'
-import { callApi, type Schemas } from '../../api/client'
+import { type BatchOperation, batchOperationTitle, isInProgress, processedCount } from '../../api/batch-operations'
+import { callApi } from '../../api/client'
 import { isClientError, useApi, useCommand } from '../../api/query'
 import { can } from '../../api/server-info'
 import { confirmAction } from '../../components/confirm'
+import { lookupFailureTitle, QueryStatus } from '../../components/query-status'
 import { ActivityStrip, Timeline } from '../../components/timeline'
-import { VirtualTable } from '../../components/virtual-table'
-import {
-  formatCount,
-  formatDateTime,
-  formatDuration,
-  formatEnum,
-  formatFullDate,
-  formatTime,
-  plural,
-} from '../../lib/format'
+import { formatCount, formatDateTime, formatDuration, formatFullDate, formatTime, plural } from '../../lib/format'
+import { usePageTitle } from '../../lib/page-title'
 import { useNow } from '../../lib/use-now'
 import { ActiveElements } from './active-elements'
+import { BatchItems } from './items'
 import './batch-operations.css'
 
 const maxCells = 500 // above this count, each cell represents several items
@@ -41,12 +28,13 @@ export default function BatchOperationPage({ params }: { params: { key: string }
       run: () => callApi('cancelBatchOperation', { path }),
       success: 'The batch operation is canceled. Completed items are not undone.',
     })
+  usePageTitle(batch && batchOperationTitle(batch))
   const progress = useProgress(batch)
   if (isClientError(error, batch))
     return (
       <>
         <main className="error-page">
-          <h1>Batch operation not found.</h1>
+          <h1>{lookupFailureTitle(error, 'Batch operation')}</h1>
           <p>{error.message}</p>
         </main>
         <Timeline>
@@ -57,7 +45,9 @@ export default function BatchOperationPage({ params }: { params: { key: string }
   if (!batch)
     return (
       <>
-        <main />
+        <main>
+          <QueryStatus query={{}} subject="the batch operation" />
+        </main>
         <Timeline>
           <ActivityStrip />
         </Timeline>
@@ -133,12 +123,13 @@ export default function BatchOperationPage({ params }: { params: { key: string }
           </div>
           <ActiveElements batch={params.key} />
         </div>
+        <QueryStatus query={{ data: batch, error }} subject="the batch operation" />
         {batch.errors.map((e) => (
           <p key={e.partitionId} className="error-message">
             {e.message}
           </p>
         ))}
-        {total > 0 && <Items key={params.key} batch={batch} />}
+        {total > 0 && <BatchItems key={params.key} batch={batch} />}
       </main>
       <Timeline>
         <ActivityStrip
@@ -215,109 +206,6 @@ function ProgressCells({ batch }: { batch: BatchOperation }) {
       {tones.map((tone, i) => (
         <i key={i} className={tone} />
       ))}
-    </div>
-  )
-}
-
-// itemStates maps tab labels to the item state that each tab shows.
-const itemStates = { Failed: 'FAILED', Completed: 'COMPLETED', All: undefined }
-// retryOperations maps a batch operation type to the API operation that retries its failed items.
-const retryOperations = {
-  RESOLVE_INCIDENT: 'resolveIncidentsBatchOperation',
-  CANCEL_PROCESS_INSTANCE: 'cancelProcessInstancesBatchOperation',
-  DELETE_PROCESS_INSTANCE: 'deleteProcessInstancesBatchOperation',
-} as const
-
-// Items lists up to 1,000 items by state. Failed items can be retried if the operation needs only a filter.
-function Items({ batch }: { batch: BatchOperation }) {
-  const [kind, select] = useState<keyof typeof itemStates>(batch.operationsFailedCount ? 'Failed' : 'All')
-  const counts = {
-    Failed: batch.operationsFailedCount,
-    Completed: batch.operationsCompletedCount,
-    All: batch.operationsTotalCount,
-  }
-  const filter = {
-    batchOperationKey: batch.batchOperationKey,
-    ...(itemStates[kind] && { state: itemStates[kind] }),
-  } as Schemas['BatchOperationItemFilter']
-  const body = { filter, page: { limit: 1000 } }
-  const results = useApi('searchBatchOperationItems', { body }, { discardPrevious: true }).data
-  const keys = [...new Set(results?.items.map((i) => i.processInstanceKey))]
-  const instances = useApi(
-    'searchProcessInstances',
-    { body: { filter: { processInstanceKey: { $in: keys } }, page: { limit: 1000 } } },
-    { enabled: keys.length > 0 },
-  ).data?.items
-  const names = new Map(instances?.map((i) => [i.processInstanceKey, i.businessId]))
-  const operation = retryOperations[batch.batchOperationType as keyof typeof retryOperations]
-  const retry = () =>
-    confirmAction({
-      action: `Retry ${plural(keys.length, 'instance')}`,
-      effect: `This starts a new batch operation "${batchOperationTitle(batch)}" for the listed instances.`,
-      run: () => callApi(operation, { body: { filter: { processInstanceKey: { $in: keys } } } }),
-      success: `Retrying ${plural(keys.length, 'instance')}.`,
-    })
-  const tone = (i: BatchOperationItem) => (i.state === 'FAILED' ? 'error' : i.state === 'ACTIVE' ? 'run' : 'done')
-  return (
-    <div className="card list items">
-      <div className="toolbar">
-        <div className="segmented" role="group" aria-label="Item state">
-          {(Object.keys(itemStates) as (keyof typeof itemStates)[]).map((k) => (
-            <button key={k} aria-pressed={k === kind} onClick={() => select(k)}>
-              {k} {formatCount(counts[k])}
-            </button>
-          ))}
-        </div>
-        <span className="grow" />
-        {kind === 'Failed' && keys.length > 0 && operation && can(operation) && (
-          <button className="btn" onClick={retry}>
-            Retry {plural(keys.length, 'instance')}
-          </button>
-        )}
-      </div>
-      {results && !results.items.length ? (
-        <p className="muted none">None.</p>
-      ) : (
-        <VirtualTable
-          items={results?.items ?? []}
-          columns={4}
-          head={
-            <tr>
-              <th>Result</th>
-              <th>Instance</th>
-              <th>Error message</th>
-              <th>Processed</th>
-            </tr>
-          }
-          row={(i) => (
-            <tr key={i.itemKey}>
-              <td>
-                <span className={`state ${tone(i)}`}>
-                  <i />
-                  {i.state === 'ACTIVE'
-                    ? 'Pending'
-                    : i.state === 'COMPLETED'
-                      ? 'Completed'
-                      : formatEnum(i.state).replace(/^./, (c) => c.toUpperCase())}
-                </span>
-              </td>
-              <td className="truncate">
-                <Link href={`/instances/${i.processInstanceKey}`}>
-                  {names.get(i.processInstanceKey) ? (
-                    <b>{names.get(i.processInstanceKey)}</b>
-                  ) : (
-                    <span className="mono">{i.processInstanceKey}</span>
-                  )}
-                </Link>
-              </td>
-              <td className="reason" title={i.errorMessage ?? ''}>
-                {i.errorMessage?.replace(/^[A-Z_]+: ([\s\S]*? because of these errors:\s+)?/, '')}
-              </td>
-              <td>{i.processedDate && formatDateTime(i.processedDate)}</td>
-            </tr>
-          )}
-        />
-      )}
     </div>
   )
 }

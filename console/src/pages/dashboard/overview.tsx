@@ -1,24 +1,26 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { batchOperationTitle, processedCount } from '../../api/batch-operations'
+import { type IncidentGroup, useConsoleStatistics } from '../../api/console-statistics'
 import { type IdleJobs, useIdleJobs } from '../../api/idle-jobs'
-import type { Incident } from '../../api/incidents'
+import { causeUrl, describeCause } from '../../api/incident-filter'
 import { useInstanceCounts } from '../../api/instance-counts'
-import { exactErrorFilter } from '../../api/instance-filter'
 import { useApi } from '../../api/query'
+import { sum } from '../../api/series'
 import { can } from '../../api/server-info'
 import { pickFilesToDeploy } from '../../components/deploy-dialog'
 import { InstanceState } from '../../components/instance-state'
-import { canRetryAll, confirmRetryAll } from '../../components/retry'
+import { combineQueries, QueryStatus } from '../../components/query-status'
+import { canRetryAll, confirmRetryIncidents } from '../../components/retry'
 import { useShortcuts } from '../../components/shortcuts'
 import { StartDialog } from '../../components/start-dialog'
-import { ActivityStrip, ExpandButton, Timeline } from '../../components/timeline'
+import { ActivityStrip, ExpandButton, isWideScreen, Timeline } from '../../components/timeline'
 import { isExampleRunning, stopExample } from '../../example/order-example'
 import { serverNow } from '../../lib/clock'
 import {
-  describeIncident,
   formatCount,
   formatDateTime,
+  formatDay,
   formatDueDate,
   formatFullDate,
   formatRoughDuration,
@@ -27,33 +29,31 @@ import {
 } from '../../lib/format'
 import { ProcessTimelines } from './process-timelines'
 
+const maxCauses = 5
+const maxIdleTypes = 3
+
 // Overview is the dashboard of a cluster with deployments: incidents, idle jobs, user tasks and recent activity.
 export function Overview() {
   const [starting, setStarting] = useState(false)
-  const [open, setOpen] = useState(true)
+  const [open, setOpen] = useState(isWideScreen)
   useShortcuts({ t: () => setOpen((o) => !o) })
-  const errors = useApi('getProcessInstanceStatisticsByError', { body: { page: { limit: 5 } } }).data
-  const idle = useIdleJobs()
+  const groups = useConsoleStatistics('incident-groups', { state: 'ACTIVE' })
+  const idleJobs = useIdleJobs()
   const running = useInstanceCounts()
-
-  const problemCount = (errors?.page.totalItems ?? 0) + idle.length
-  const active = running ? running().active : 0
-  const incidents = useApi('searchIncidents', { body: { filter: { state: 'ACTIVE' }, page: { limit: 1 } } }).data?.page
-  const isLoaded = errors && running
+  const status = combineQueries(groups, idleJobs, running)
+  const causes = groups.data ?? []
+  const idle = (groups.data && idleJobs.data) || [] // shown after the causes, so that its buttons do not move
+  const problemCount = causes.length + idle.length
+  const incidents = sum(causes.map((g) => g.incidents))
+  const isLoaded = !!status.data && !status.error && can('searchIncidents')
   return (
     <>
       <main className="dashboard">
         <div className="lead">
           <div className="grow">
-            <h1>
-              {!isLoaded || !incidents
-                ? ' '
-                : incidents.totalItems
-                  ? `${incidents.hasMoreTotalItems ? 'More than ' : ''}${plural(incidents.totalItems, 'open incident')}`
-                  : 'No open incidents'}
-            </h1>
+            <h1>{incidents ? plural(incidents, 'open incident') : isLoaded ? 'No open incidents' : 'Dashboard'}</h1>
             <p>
-              {isLoaded && plural(active, 'active instance')}
+              {running.data && can('searchProcessInstances') && plural(running.data().active, 'active instance')}
               {isLoaded && idle.length > 0 && '. Some jobs have no worker.'}
             </p>
           </div>
@@ -70,34 +70,37 @@ export function Overview() {
         </div>
         <section aria-label={problemCount ? 'Incidents and waiting jobs' : 'Recent instances'}>
           <ul className="problems">
-            {errors?.items.map((e, i) => (
-              <IncidentGroup
-                key={e.errorHashCode}
-                first={!i}
-                message={e.errorMessage}
-                instances={e.activeInstancesWithErrorCount}
-              />
+            {causes.slice(0, maxCauses).map((g, i) => (
+              <CauseSummary key={causeUrl(g)} group={g} isLargest={!i} />
             ))}
-            {idle.map((j) => (
+            {idle.slice(0, maxIdleTypes).map((j) => (
               <IdleJobGroup key={j.type} {...j} />
             ))}
           </ul>
           {isLoaded && !problemCount && <RecentInstances />}
-          {(errors?.page.totalItems ?? 0) > 5 && (
-            <Link className="more-link" href="/incidents">
-              {plural(errors!.page.totalItems - 5, 'more error')}
-            </Link>
-          )}
+          <QueryStatus query={status} subject="incidents and jobs" />
+          <p className="flex-row">
+            {causes.length > maxCauses && (
+              <Link className="more-link" href="/incidents">
+                {plural(causes.length - maxCauses, 'more cause')}
+              </Link>
+            )}
+            {idle.length > maxIdleTypes && (
+              <Link className="more-link" href="/workers">
+                {plural(idle.length - maxIdleTypes, 'more job type')} without a worker
+              </Link>
+            )}
+          </p>
         </section>
         <aside>
-          <OpenUserTasks />
+          {can('searchUserTasks') && <OpenUserTasks />}
           {can('searchBatchOperations') && <ActiveBatchOperations />}
           {isExampleRunning() && <ExampleStatus />}
         </aside>
       </main>
       <Timeline>
         {open && <ProcessTimelines />}
-        <ActivityStrip end={<ExpandButton label="Last hour" open={open} onOpen={setOpen} />} />
+        <ActivityStrip end={<ExpandButton label="Activity by process" open={open} onOpen={setOpen} />} />
       </Timeline>
       {starting && <StartDialog onClose={() => setStarting(false)} />}
     </>
@@ -131,45 +134,37 @@ function RecentInstances() {
   )
 }
 
-// IncidentGroup summarizes the open incidents that have the same error message.
-function IncidentGroup({ message, instances, first: main }: { message: string; instances: number; first: boolean }) {
-  const filter = { state: 'ACTIVE', errorMessage: message } as const
-  const { data } = useApi('searchIncidents', {
-    body: { filter, sort: [{ field: 'creationTime', order: 'ASC' }], page: { limit: 1 } },
-  })
-  const first: Incident | undefined = data?.items[0]
-  const names = useElementLabel(first?.processDefinitionKey, first?.elementId)
-  if (!first) return <li className="soon" />
-  const { title, details } = describeIncident(first.errorType, message)
-  const isJob = first.errorType.endsWith('NO_RETRIES')
+// CauseSummary summarizes the open incidents that have the same process, element and error type.
+function CauseSummary({ group, isLargest }: { group: IncidentGroup; isLargest: boolean }) {
+  const { title, place, details } = describeCause(group)
+  const { processDefinitionId, tenantId, elementId, errorType } = group
   return (
     <li>
       <i />
       <div>
         <h2 className="truncate" title={title}>
-          {title}
+          <Link href={causeUrl(group)}>{title}</Link>
         </h2>
         <p className="truncate">
-          {names}
-          <span className="mono cause">{details.split('\n')[0]}</span>
+          {place}
+          <span className="mono cause">{details}</span>
         </p>
       </div>
-      <span className="since" title={formatFullDate(first.creationTime)}>
-        since {sinceText(first.creationTime)}
+      <span className="since" title={formatFullDate(group.oldestAt)}>
+        since {sinceText(group.oldestAt)}
       </span>
-      <b className="count">{formatCount(instances)}</b>
+      <b className="count">{formatCount(group.incidents)}</b>
       <span className="actions">
-        {isJob && instances > 1 && canRetryAll() ? (
-          <button className={main ? 'btn primary' : 'btn'} onClick={() => confirmRetryAll(exactErrorFilter(message))}>
-            Retry all {formatCount(instances)}
+        {errorType.endsWith('NO_RETRIES') && group.incidents > 1 && canRetryAll() ? (
+          <button
+            className={isLargest ? 'btn primary' : 'btn'}
+            onClick={() => confirmRetryIncidents({ processDefinitionId, tenantId, elementId, errorType })}
+          >
+            Retry all {formatCount(group.incidents)}
           </button>
-        ) : instances > 1 ? (
-          <Link className="btn" href={`/incidents?reason=${encodeURIComponent(message)}`}>
-            Show instances
-          </Link>
         ) : (
-          <Link className="btn" href={`/instances/${first.processInstanceKey}`}>
-            Open instance
+          <Link className="btn" href={causeUrl(group)}>
+            Show incidents
           </Link>
         )}
       </span>
@@ -177,9 +172,8 @@ function IncidentGroup({ message, instances, first: main }: { message: string; i
   )
 }
 
-// sinceText formats a time, including the date if it is at least 20 hours ago.
-const sinceText = (time: string) =>
-  serverNow() - Date.parse(time) < 20 * 3_600_000 ? formatTime(time) : formatDateTime(time)
+// sinceText formats a time, or its day if it is at least 20 hours ago.
+const sinceText = (time: number) => (serverNow() - time < 20 * 3_600_000 ? formatTime(time) : formatDay(time))
 
 // useElementLabel returns a label made of the process name and the element name.
 function useElementLabel(definition?: string, element?: string): string {
@@ -225,7 +219,7 @@ function IdleJobGroup({ type, jobs, more, since, process, definition, element }:
 }
 
 function OpenUserTasks() {
-  const { data } = useApi('searchUserTasks', {
+  const { data, error } = useApi('searchUserTasks', {
     body: {
       filter: { state: 'CREATED' },
       sort: [
@@ -261,8 +255,8 @@ function OpenUserTasks() {
             )}
           </li>
         ))}
-        {data && !total && <li className="muted">No open tasks.</li>}
       </ul>
+      <QueryStatus query={{ data, error }} subject="tasks" empty={!total && 'No open tasks.'} compact />
     </section>
   )
 }

@@ -3,6 +3,7 @@ import { useInstanceCounts } from '../../api/instance-counts'
 import { useApi } from '../../api/query'
 import { sum, sumSeries, useSeries } from '../../api/series'
 import { tenantQuery } from '../../api/tenant'
+import { useLatestVersions } from '../../api/versions'
 import { ActivityChart, maxCount, PeriodAxis } from '../../components/timeline'
 import { formatCount, formatDuration, plural } from '../../lib/format'
 import { period, periodLabels } from '../../lib/period'
@@ -13,10 +14,8 @@ const maxRows = 6
 // ProcessTimelines shows an activity chart for each of the most active processes.
 export function ProcessTimelines() {
   const series = useSeries()
-  const latest =
-    useApi('searchProcessDefinitions', { body: { filter: { isLatestVersion: true }, page: { limit: 500 } } }).data
-      ?.items ?? []
-  const running = useInstanceCounts()
+  const latest = useLatestVersions().data ?? []
+  const running = useInstanceCounts().data
   const rows = latest
     .map((d) => {
       const { active, withIncident } = running?.(d.processDefinitionId, d.tenantId) ?? { active: 0, withIncident: 0 }
@@ -56,8 +55,10 @@ export function ProcessTimelines() {
               <b>{r.name}</b> v{r.version}
             </Link>
             <ActivityChart counts={r.counts} max={highest} height={46} slots={r.counts.started.length || 120} />
-            <span className="n">{formatCount(r.active)}</span>
-            <span className={r.withIncident ? 'n h' : 'n d'}>{r.withIncident ? formatCount(r.withIncident) : '–'}</span>
+            <span className="n">{running ? formatCount(r.active) : '?'}</span>
+            <span className={r.withIncident ? 'n h' : 'n d'}>
+              {r.withIncident ? formatCount(r.withIncident) : running ? '–' : '?'}
+            </span>
             <MedianDuration process={r.id} tenant={r.tenant} />
           </li>
         ))}
@@ -83,7 +84,7 @@ function MedianDuration({ process, tenant }: { process: string; tenant: string }
   const times = (data?.items ?? []).map((i) => Date.parse(i.endDate!) - Date.parse(i.startDate)).sort((a, b) => a - b)
   return (
     <span className="n d" title="Median duration of the last 100 completed instances">
-      {times.length ? formatDuration(times[times.length >> 1]) : '–'}
+      {times.length ? formatDuration(times[times.length >> 1]) : data ? '–' : '?'}
     </span>
   )
 }

@@ -1,14 +1,16 @@
 import { Link, useLocation } from 'wouter'
 import { callApi } from '../../api/client'
 import { hasProcessInstance, useDecisionLogic } from '../../api/decisions'
+import { useAll } from '../../api/list'
 import { isClientError, useApi } from '../../api/query'
 import { can } from '../../api/server-info'
 import { tenantQuery } from '../../api/tenant'
 import { confirmAction } from '../../components/confirm'
-import { QueryStatus } from '../../components/query-status'
+import { lookupFailureTitle, QueryStatus } from '../../components/query-status'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { formatDateTime, formatFullDate } from '../../lib/format'
 import { usePageTitle } from '../../lib/page-title'
+import { Drd } from './drd'
 import { DecisionTable } from './table'
 import './decisions.css'
 
@@ -32,22 +34,22 @@ export default function Evaluation({ params }: { params: { key: string } }) {
     { immutable: true, discardPrevious: true },
   )
   usePageTitle(data?.decisionDefinitionName)
-  const logic = useDecisionLogic(data?.decisionDefinitionKey, data?.decisionDefinitionId)
-  const others = useApi(
+  const logicQuery = useDecisionLogic(data?.decisionDefinitionKey, data?.decisionDefinitionId)
+  const logic = logicQuery.data
+  const others = useAll(
     'searchDecisionInstances',
-    {
-      body: {
-        filter: { decisionEvaluationKey: data?.decisionEvaluationKey },
-        sort: [{ field: 'decisionEvaluationInstanceKey', order: 'ASC' }],
-      },
-    },
-    { enabled: !!data, discardPrevious: true },
-  ).data?.items
+    { filter: { decisionEvaluationKey: data?.decisionEvaluationKey } },
+    !!data,
+  ).data
+  const hrefOf = (id: string) => {
+    const other = others?.find((o) => o.decisionDefinitionId === id)
+    return other && `/decisions/instances/${other.decisionEvaluationInstanceKey}`
+  }
   if (isClientError(error, data))
     return (
       <>
         <main className="error-page">
-          <h1>Decision instance not found.</h1>
+          <h1>{lookupFailureTitle(error, 'Decision instance')}</h1>
           <p>{error.message}</p>
         </main>
         <Timeline>
@@ -104,20 +106,10 @@ export default function Evaluation({ params }: { params: { key: string } }) {
                 </button>
               )}
             </div>
-            {(others?.length ?? 0) > 1 && (
-              <nav className="segmented" aria-label="Decisions in this evaluation">
-                {others!.map((o) => (
-                  <Link
-                    key={o.decisionEvaluationInstanceKey}
-                    aria-current={o.decisionEvaluationInstanceKey === params.key ? 'page' : undefined}
-                    href={`/decisions/instances/${o.decisionEvaluationInstanceKey}`}
-                  >
-                    {o.decisionDefinitionName}
-                  </Link>
-                ))}
-              </nav>
-            )}
+
             <div className="card decision">
+              <QueryStatus query={logicQuery} subject="the rules" />
+              {logic && <Drd graph={logic.graph} currentId={data.decisionDefinitionId} hrefOf={hrefOf} />}
               {logic ? (
                 <DecisionTable logic={logic} values={data.evaluatedInputs.map((i) => i.inputValue)} matched={outputs} />
               ) : null}

@@ -1,45 +1,43 @@
-import { useState } from 'react'
-import { useLocation, useSearch } from 'wouter'
-import { callApi } from '../../api/client'
+import { useLocation } from 'wouter'
 import { useDecisionLogic } from '../../api/decisions'
-import { useApi } from '../../api/query'
+import { completeList, useAll } from '../../api/list'
 import { can } from '../../api/server-info'
-import { showsMultipleTenants, tenantField, tenantQuery } from '../../api/tenant'
+import { showsMultipleTenants, tenantQuery } from '../../api/tenant'
+import { DataList } from '../../components/data-list'
 import { pickFilesToDeploy } from '../../components/deploy-dialog'
+import { QueryStatus } from '../../components/query-status'
 import { ActivityStrip, Timeline } from '../../components/timeline'
-import { parseVariables } from '../../lib/json'
+import { usePageTitle } from '../../lib/page-title'
+import { useUrlState } from '../../lib/url-state'
+import { Drd } from './drd'
+import { EvaluateForm } from './evaluate-form'
 import { DecisionInstanceList } from './instance-list'
-import { DecisionTable } from './table'
 import './decisions.css'
 
 // Decisions lists the deployed decisions, with the rules and instances of the selected decision.
 export default function Decisions() {
-  const [pathname, navigate] = useLocation()
-  const search = new URLSearchParams(useSearch())
-  const definitions = useApi('searchDecisionDefinitions', {
-    body: { filter: { isLatestVersion: true }, sort: [{ field: 'name', order: 'ASC' }], page: { limit: 1000 } },
-  }).data
-  const selected =
-    definitions?.items.find(
-      (d) =>
-        d.decisionDefinitionId === search.get('decision') &&
-        (d.tenantId === search.get('tenant') || !search.get('tenant')),
-    ) ?? definitions?.items[0]
-  const logic = useDecisionLogic(selected?.decisionDefinitionKey, selected?.decisionDefinitionId)
-  const results = useApi(
-    'searchDecisionInstances',
-    {
-      body: {
-        filter: { decisionDefinitionId: selected?.decisionDefinitionId, tenantId: selected?.tenantId },
-        sort: [{ field: 'evaluationDate', order: 'DESC' }],
-        page: { limit: 200 },
-      },
-    },
-    { enabled: !!selected },
-  ).data
+  const [params, updateUrl] = useUrlState()
+  const [, navigate] = useLocation()
+  // The API cannot search decisions by a part of their name, so all of them are loaded.
+  const definitions = useAll('searchDecisionDefinitions', {
+    filter: { isLatestVersion: true },
+    sort: [{ field: 'name', order: 'ASC' }],
+  })
+  const [id, tenant, text] = ['decision', 'tenant', 'name'].map((name) => params.get(name) ?? '')
+  const matching = definitions.data?.filter((d) =>
+    `${d.name} ${d.decisionDefinitionId}`.toLowerCase().includes(text.toLowerCase()),
+  )
+  const selected = id
+    ? definitions.data?.find((d) => d.decisionDefinitionId === id && (!tenant || d.tenantId === tenant))
+    : matching?.[0]
+  const logicQuery = useDecisionLogic(selected?.decisionDefinitionKey, selected?.decisionDefinitionId)
+  const logic = logicQuery.data
+  const urlOf = (id: string, tenant: string) =>
+    `/decisions?${new URLSearchParams({ decision: id, ...(text && { name: text }) })}${tenantQuery(tenant, '&')}`
+  usePageTitle(selected?.name)
   return (
     <>
-      <main className="decisions">
+      <main className="decisions list-page">
         <div className="flex-row title">
           <h1>Decisions</h1>
           <span className="grow" />
@@ -49,36 +47,55 @@ export default function Decisions() {
             </button>
           )}
         </div>
-        {definitions && !definitions.items.length ? (
+        {definitions.data?.length === 0 && !definitions.error ? (
           <p className="card empty">
             <b>No decision is deployed.</b>
             {can('createDeployment') && 'Drop a DMN file here to deploy and evaluate it.'}
           </p>
         ) : (
           <div className="card master-detail">
-            <ul className="master-list" aria-label="Decisions">
-              {definitions?.items.map((d) => (
-                <li key={d.decisionDefinitionKey} data-row>
-                  <button
-                    aria-pressed={d === selected}
-                    onClick={() =>
-                      navigate(
-                        `${pathname}?decision=${encodeURIComponent(d.decisionDefinitionId)}` +
-                          `${tenantQuery(d.tenantId, '&')}`,
-                        { replace: true },
-                      )
-                    }
-                  >
-                    <b className="truncate">{d.name || d.decisionDefinitionId}</b>
-                    <span className="faint">v{d.version}</span>
-                    <small className="truncate">
-                      {d.decisionRequirementsName}
-                      {showsMultipleTenants() && `, ${d.tenantId}`}
-                    </small>
-                  </button>
-                </li>
-              ))}
-            </ul>
+            <DataList
+              label="Decisions"
+              noun="decision"
+              className="master"
+              hideHeader
+              list={completeList(definitions, matching)}
+              rowKey={(d) => d.decisionDefinitionKey}
+              toolbar={
+                <input
+                  className="input"
+                  aria-label="Find a decision"
+                  placeholder="Find a decision"
+                  maxLength={200}
+                  value={text}
+                  onInput={(e) => updateUrl({ name: e.currentTarget.value || undefined })}
+                />
+              }
+              columns={[
+                {
+                  header: 'Decision',
+                  cell: (d) => (
+                    <button
+                      className="entry"
+                      aria-pressed={d === selected}
+                      onClick={() => navigate(urlOf(d.decisionDefinitionId, d.tenantId), { replace: true })}
+                    >
+                      <b className="truncate">{d.name || d.decisionDefinitionId}</b>
+                      <span className="faint">v{d.version}</span>
+                      <small className="truncate">
+                        {d.decisionRequirementsName}
+                        {showsMultipleTenants() && `, ${d.tenantId}`}
+                      </small>
+                    </button>
+                  ),
+                },
+              ]}
+            />
+            {id && definitions.data && !selected && (
+              <p className="empty">
+                <b>Decision {id} not found.</b>
+              </p>
+            )}
             {selected && (
               <div className="decision">
                 <div className="flex-row head">
@@ -87,6 +104,14 @@ export default function Decisions() {
                     <span className="muted">requires {logic.requiredDecisions.join(', ')}</span>
                   )}
                 </div>
+                <QueryStatus query={logicQuery} subject="the rules" />
+                {logic && (
+                  <Drd
+                    graph={logic.graph}
+                    currentId={selected.decisionDefinitionId}
+                    hrefOf={(id) => urlOf(id, selected.tenantId)}
+                  />
+                )}
                 {logic && (
                   <EvaluateForm
                     key={selected.decisionDefinitionKey}
@@ -96,7 +121,11 @@ export default function Decisions() {
                     logic={logic}
                   />
                 )}
-                <DecisionInstanceList key={`made ${selected.decisionDefinitionKey}`} results={results} />
+                <h2>Decision instances</h2>
+                <DecisionInstanceList
+                  decisionDefinitionId={selected.decisionDefinitionId}
+                  tenantId={selected.tenantId}
+                />
               </div>
             )}
           </div>
@@ -105,80 +134,6 @@ export default function Decisions() {
       <Timeline>
         <ActivityStrip />
       </Timeline>
-    </>
-  )
-}
-
-interface EvaluationResult {
-  values: (string | undefined)[]
-  matched: { index: number; outputs: string[] }[]
-  output: string
-  failure: string
-}
-
-// EvaluateForm evaluates a decision with JSON variables and highlights the matched rules.
-function EvaluateForm({
-  definition,
-  tenant,
-  id,
-  logic,
-}: {
-  definition: string
-  tenant: string
-  id: string
-  logic: NonNullable<ReturnType<typeof useDecisionLogic>>
-}) {
-  const [text, setText] = useState(`{${logic.inputVariables.map((n) => `"${n}": null`).join(', ')}}`)
-  const [result, setResult] = useState<EvaluationResult>()
-  const evaluate = async () => {
-    const nothing = { values: [], matched: [], output: '' }
-    try {
-      const response = await callApi('evaluateDecision', {
-        body: { decisionDefinitionKey: definition, variables: parseVariables(text), ...tenantField(tenant) },
-      })
-      const evaluated = response.evaluatedDecisions.find((d) => d.decisionDefinitionId === id)
-      setResult({
-        values: logic.inputs.map((_, i) => evaluated?.evaluatedInputs[i]?.inputValue),
-        matched:
-          evaluated?.matchedRules.map((r) => ({
-            index: r.ruleIndex,
-            outputs: r.evaluatedOutputs.map((o) => o.outputValue),
-          })) ?? [],
-        output: response.output,
-        failure: response.failureMessage ?? '',
-      })
-    } catch (failure) {
-      setResult({ ...nothing, failure: (failure as Error).message })
-    }
-  }
-  return (
-    <>
-      <DecisionTable
-        logic={logic}
-        values={result && !result.failure ? result.values : undefined}
-        matched={result?.matched}
-      />
-      <form
-        className="evaluate-form"
-        onSubmit={(e) => {
-          e.preventDefault()
-          void evaluate()
-        }}
-      >
-        <input
-          className="input mono"
-          aria-label="Variables, as JSON"
-          spellCheck={false}
-          value={text}
-          onInput={(e) => setText(e.currentTarget.value)}
-        />
-        <button className="btn" type="submit">
-          Evaluate
-        </button>
-        {result && (
-          <output className={result.failure ? 'error' : 'mono'}>{result.failure || `= ${result.output}`}</output>
-        )}
-      </form>
     </>
   )
 }

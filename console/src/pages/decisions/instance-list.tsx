@@ -1,113 +1,101 @@
-import { useState } from 'react'
-import { Link, useLocation } from 'wouter'
-import { callApi, type ResponseOf } from '../../api/client'
+import { Link } from 'wouter'
+import { callApi, type Schemas } from '../../api/client'
 import { hasProcessInstance } from '../../api/decisions'
+import { parseKey, parseVersion } from '../../api/filter-conditions'
+import { dateField, enumField, type FilterModel, only, textField } from '../../api/filter-model'
+import { countMatches, useList } from '../../api/list'
 import { can } from '../../api/server-info'
-import { Checkbox } from '../../components/checkbox'
+import { useFilter } from '../../api/use-filter'
+import { Timestamp } from '../../components/cells'
 import { confirmAction } from '../../components/confirm'
-import { VirtualTable } from '../../components/virtual-table'
-import { formatCount, formatDateTime, formatFullDate, plural } from '../../lib/format'
+import { DataList } from '../../components/data-list'
+import { FilterBox } from '../../components/filter-box'
+import { keyCondition, useSelection } from '../../components/selection'
 
-// DecisionInstanceList lists decision instances and can delete the selected ones.
-export function DecisionInstanceList({ results }: { results?: ResponseOf<'searchDecisionInstances'> }) {
-  const [, navigate] = useLocation()
-  const [selected, setSelected] = useState<string[]>([])
-  const items = results?.items ?? []
-  // Omits deleted instances.
-  const keys = items.map((d) => d.decisionEvaluationInstanceKey).filter((k) => selected.includes(k))
-  const label = plural(keys.length, 'decision')
-  const filter = { decisionEvaluationInstanceKey: { $in: keys } }
+const model: FilterModel<Schemas['DecisionInstanceFilter']> = {
+  fields: {
+    state: enumField('State', 'state', ['EVALUATED', 'FAILED']),
+    evaluated: dateField('Evaluated', 'evaluationDate'),
+    id: textField('Business ID', 'businessId'),
+    version: {
+      label: 'Version',
+      picker: 'text',
+      toFilter: (values) => ({ decisionDefinitionVersion: parseVersion(only('version', values)) }),
+    },
+    instance: {
+      label: 'Process instance key',
+      picker: 'text',
+      toFilter: (values) => ({ processInstanceKey: parseKey(only('instance', values)) }),
+    },
+  },
+  defaultKind: 'id',
+  hint: 'Add a condition, such as state failed, evaluated today or instance KEY',
+}
+
+const href = (d: Schemas['DecisionInstanceResult']) => `/decisions/instances/${d.decisionEvaluationInstanceKey}`
+
+// DecisionInstanceList lists the instances of a decision and can delete the selected ones.
+export function DecisionInstanceList(decision: { decisionDefinitionId: string; tenantId: string }) {
+  const state = useFilter(model)
+  const listed = { ...state.filter, ...decision }
+  const list = useList('searchDecisionInstances', {
+    filter: listed,
+    filterError: state.error,
+    sort: [{ field: 'evaluationDate', order: 'DESC' }],
+  })
+  const selection = useSelection(list)
+  const filter = { ...listed, decisionEvaluationInstanceKey: keyCondition(selection) }
   const remove = () =>
     confirmAction({
-      action: `Delete ${label}`,
-      effect: 'The selected decision instances are removed from the history. This cannot be undone.',
-      run: () => {
-        setSelected([])
-        return callApi('deleteDecisionInstancesBatchOperation', { body: { filter } })
-      },
-      success: `Deleting ${label}.`,
+      noun: 'decision',
+      count: () => countMatches('searchDecisionInstances', filter),
+      describe: (target) => ({
+        action: `Delete ${target}`,
+        effect: 'The selected decision instances are removed from the history. This cannot be undone.',
+        run: () => callApi('deleteDecisionInstancesBatchOperation', { body: { filter } }).finally(selection.clear),
+        success: `Deleting ${target}.`,
+      }),
     })
-  const isAllSelected = items.length > 0 && keys.length === items.length
-  const canSelect = can('deleteDecisionInstancesBatchOperation')
-  const toggle = (key: string) => setSelected(keys.includes(key) ? keys.filter((k) => k !== key) : [...keys, key])
   return (
-    <>
-      <div className="flex-row instances-header">
-        <h2 className="grow">
-          Decision instances{' '}
-          {!!results?.page.totalItems && (
-            <span className="faint">
-              {formatCount(results.page.totalItems)}
-              {results.page.hasMoreTotalItems && '+'}
-            </span>
-          )}
-        </h2>
-        {keys.length > 0 && (
-          <>
-            <span>{formatCount(keys.length)} selected</span>
-            <button className="btn small danger" onClick={remove}>
-              Delete
-            </button>
-          </>
-        )}
-      </div>
-      {results && !items.length ? (
-        <p className="muted">This decision has not been evaluated.</p>
-      ) : (
-        <VirtualTable
-          items={items}
-          columns={canSelect ? 5 : 4}
-          head={
-            <tr>
-              {canSelect && (
-                <th>
-                  <Checkbox
-                    checked={isAllSelected}
-                    label="Select all loaded rows"
-                    onChange={() => setSelected(isAllSelected ? [] : items.map((d) => d.decisionEvaluationInstanceKey))}
-                  />
-                </th>
-              )}
-              <th>Result</th>
-              <th>Version</th>
-              <th>Time</th>
-              <th>Process instance</th>
-            </tr>
-          }
-          row={(d) => (
-            <tr
-              key={d.decisionEvaluationInstanceKey}
-              aria-selected={keys.includes(d.decisionEvaluationInstanceKey)}
-              data-row
-              onClick={() => navigate(`/decisions/instances/${d.decisionEvaluationInstanceKey}`)}
-            >
-              {canSelect && (
-                <td onClick={(e) => e.stopPropagation()}>
-                  <Checkbox
-                    checked={keys.includes(d.decisionEvaluationInstanceKey)}
-                    label={`Select ${d.result || d.decisionEvaluationInstanceKey}`}
-                    onChange={() => toggle(d.decisionEvaluationInstanceKey)}
-                  />
-                </td>
-              )}
-              <td className="truncate mono">
-                {d.state === 'FAILED' ? <span className="error">{d.evaluationFailure}</span> : d.result}
-              </td>
-              <td>{d.decisionDefinitionVersion}</td>
-              <td title={formatFullDate(d.evaluationDate)}>{formatDateTime(d.evaluationDate)}</td>
-              <td className="mono faint">
-                {hasProcessInstance(d) ? (
-                  <Link href={`/instances/${d.processInstanceKey}`} onClick={(e) => e.stopPropagation()}>
-                    {d.processInstanceKey}
-                  </Link>
-                ) : (
-                  'no instance'
-                )}
-              </td>
-            </tr>
-          )}
-        />
-      )}
-    </>
+    <DataList
+      label="Decision instances"
+      noun="decision instance"
+      className=""
+      list={list}
+      rowKey={(d) => d.decisionEvaluationInstanceKey}
+      rowHref={href}
+      toolbar={<FilterBox state={state} />}
+      selection={can('deleteDecisionInstancesBatchOperation') ? selection : undefined}
+      selectionActions={
+        <button className="btn small danger" onClick={remove}>
+          Delete
+        </button>
+      }
+      empty={state.terms.length ? undefined : 'This decision has not been evaluated.'}
+      columns={[
+        {
+          header: 'Result',
+          className: 'truncate mono',
+          cell: (d) => (
+            <Link href={href(d)}>
+              {d.state === 'FAILED' ? <span className="error">{d.evaluationFailure || 'Failed'}</span> : d.result}
+            </Link>
+          ),
+        },
+        { header: 'Version', sort: 'decisionDefinitionVersion', cell: (d) => d.decisionDefinitionVersion },
+        { header: 'Time', sort: 'evaluationDate', cell: (d) => <Timestamp time={d.evaluationDate} /> },
+        {
+          header: 'Process instance',
+          sort: 'processInstanceKey',
+          className: 'mono faint',
+          cell: (d) =>
+            hasProcessInstance(d) ? (
+              <Link href={`/instances/${d.processInstanceKey}`}>{d.businessId || d.processInstanceKey}</Link>
+            ) : (
+              'no instance'
+            ),
+        },
+      ]}
+    />
   )
 }

@@ -1,113 +1,161 @@
-import { useLocation, useSearch } from 'wouter'
+import { Link } from 'wouter'
+import { type IncidentGroup, useConsoleStatistics } from '../../api/console-statistics'
+import { compileTerms } from '../../api/filter-model'
+import { causeTerms, causeUrl, describeCause, incidentFilterModel } from '../../api/incident-filter'
 import type { Incident } from '../../api/incidents'
-import { exactErrorFilter } from '../../api/instance-filter'
-import { useApi } from '../../api/query'
-import { canRetryAll, confirmRetryAll } from '../../components/retry'
+import { elementInstanceUrl, useInstancesOf } from '../../api/instances'
+import { completeList, useList } from '../../api/list'
+import { useFilter } from '../../api/use-filter'
+import { StateLabel, Timestamp } from '../../components/cells'
+import { DataList } from '../../components/data-list'
+import { FilterBox } from '../../components/filter-box'
+import { canRetryAll, confirmRetryAll, confirmRetryIncidents } from '../../components/retry'
+import { SavedFilters } from '../../components/saved-filters'
+import { keyCondition, useSelection } from '../../components/selection'
 import { ActivityStrip, Timeline } from '../../components/timeline'
-import { VirtualTable } from '../../components/virtual-table'
-import { withBasePath } from '../../lib/base-path'
-import { describeIncident, formatCount, formatDateTime, formatFullDate, formatRoughDuration } from '../../lib/format'
+import { termValues, withoutKinds } from '../../lib/filter-terms'
+import { formatCount, formatEnum, formatRoughDuration, formatTotal } from '../../lib/format'
 import { useNow } from '../../lib/use-now'
 import './incidents.css'
 
-// Incidents lists the open incidents and can filter them by error message.
+// Incidents lists incidents next to their causes. Without a state condition, it shows the open ones.
 export default function Incidents() {
-  const [pathname, navigate] = useLocation()
-  const selected = new URLSearchParams(useSearch()).get('reason') ?? undefined
+  const state = useFilter(incidentFilterModel)
+  const { terms, filter } = state
+  const list = useList('searchIncidents', {
+    filter,
+    filterError: state.error,
+    sort: [{ field: 'creationTime', order: 'DESC' }],
+  })
+  const selection = useSelection(list)
+  const instances = useInstancesOf(list.visibleItems)
   const now = useNow(5000)
-  const errorGroups = useApi('getProcessInstanceStatisticsByError', { body: { page: { limit: 200 } } }).data
-  const filter = { state: 'ACTIVE', errorMessage: selected } as const
-  const results = useApi('searchIncidents', {
-    body: { filter, sort: [{ field: 'creationTime', order: 'DESC' }], page: { limit: 1000 } },
-  }).data
-  const names = useNames(results?.items ?? [])
-  const select = (message?: string) =>
-    navigate(
-      pathname + (message === undefined || message === selected ? '' : `?reason=${encodeURIComponent(message)}`),
-      { replace: true },
+
+  // The other causes stay visible while one is selected.
+  const isCauseSelected = ['process', 'element', 'type'].every((kind) => termValues(terms, kind).length === 1)
+  const otherTerms = withoutKinds(terms, 'process', 'element', 'type', 'tenant')
+  const groups = useConsoleStatistics(
+    'incident-groups',
+    filter && isCauseSelected ? compileTerms(incidentFilterModel, otherTerms).filter : filter,
+  )
+  const current = groups.data?.find((g) => causeTerms(g).every((t) => termValues(terms, t.kind).includes(t.value)))
+  const groupOf = (i: Incident) =>
+    groups.data?.find(
+      (g) =>
+        g.processDefinitionId === i.processDefinitionId && g.tenantId === i.tenantId && g.elementId === i.elementId,
     )
+  const instanceName = (i: Incident) => instances[i.processInstanceKey]?.businessId || i.processInstanceKey
+  const isRetryable = filter?.state === 'ACTIVE' && !!list.data?.totalItems
+  const retrySelected = () =>
+    confirmRetryIncidents({ ...filter, incidentKey: keyCondition(selection) }, selection.clear)
   return (
     <>
-      <main className="incidents">
+      <main className="incidents list-page">
         <div className="flex-row title">
-          <h1>Incidents</h1>
-          <span className="grow" />
-          {!!results?.page.totalItems && canRetryAll() && (
+          <h1 className="grow">Incidents</h1>
+          {canRetryAll() && (
             <button
               className="btn primary"
-              onClick={() => confirmRetryAll(selected === undefined ? {} : exactErrorFilter(selected))}
+              disabled={!isRetryable}
+              onClick={() => (terms.length ? confirmRetryIncidents(filter!) : confirmRetryAll({}))}
             >
-              Retry {selected === undefined ? 'all' : 'these'} {formatCount(results.page.totalItems)}
-              {results.page.hasMoreTotalItems && '+'}
+              Retry {terms.length ? 'these' : 'all'} {isRetryable && formatTotal(list.data!)}
             </button>
           )}
         </div>
-        {results && !results.items.length && !errorGroups?.items.length ? (
-          <p className="card empty">
-            <b>No open incidents.</b>Failed jobs and expression errors appear here.
-          </p>
-        ) : (
-          <div className="card master-detail">
-            <ul className="master-list" aria-label="Error messages">
-              {errorGroups?.items.map((r) => {
-                const { title, details } = describeIncident('JOB_NO_RETRIES', r.errorMessage)
-                return (
-                  <li key={r.errorHashCode}>
-                    <button aria-pressed={r.errorMessage === selected} onClick={() => select(r.errorMessage)}>
-                      <b className="truncate">{title}</b>
-                      <span>{formatCount(r.activeInstancesWithErrorCount)}</span>
-                      {details && <small className="truncate">{details.split('\n')[0]}</small>}
-                    </button>
-                  </li>
-                )
-              })}
-            </ul>
-            <VirtualTable
-              items={results?.items ?? []}
-              columns={6}
-              head={
-                <tr>
-                  <th>Instance</th>
-                  <th>Process</th>
-                  <th>Element</th>
-                  <th>Error message</th>
-                  <th>Created</th>
-                  <th className="num">Age</th>
-                </tr>
-              }
-              row={(i) => {
-                const instance = names.instances[i.processInstanceKey]
-                return (
-                  <tr
-                    key={i.incidentKey}
-                    data-row
-                    onClick={() => navigate(`/instances/${i.processInstanceKey}?at=${encodeURIComponent(i.elementId)}`)}
-                  >
-                    <td className="truncate">
-                      <a
-                        className="state"
-                        href={withBasePath(`/instances/${i.processInstanceKey}`)}
-                        onClick={(e) => e.preventDefault()}
-                      >
-                        <b className="truncate">{instance?.businessId || i.processInstanceKey}</b>
-                      </a>
-                    </td>
-                    <td className="truncate">{instance?.processDefinitionName || i.processDefinitionId}</td>
-                    <td className="truncate">{names.elements[i.elementInstanceKey] || i.elementId}</td>
-                    <td className="truncate">
-                      <span className="state error">
-                        <i />
-                        <span className="truncate">{describeIncident(i.errorType, i.errorMessage).title}</span>
-                      </span>
-                    </td>
-                    <td title={formatFullDate(i.creationTime)}>{formatDateTime(i.creationTime)}</td>
-                    <td className="num">{formatRoughDuration(now - Date.parse(i.creationTime))}</td>
-                  </tr>
-                )
-              }}
-            />
-          </div>
-        )}
+        <div className="card master-detail">
+          <DataList
+            label="Causes"
+            noun="cause"
+            className="master"
+            hideHeader
+            list={{ ...completeList(groups, groups.data), filterError: state.error }}
+            rowKey={causeUrl}
+            empty={false}
+            columns={[
+              {
+                header: 'Cause',
+                cell: (g) => (
+                  <Cause
+                    group={g}
+                    isSelected={g === current}
+                    onClick={() => state.setTerms([...otherTerms, ...(g === current ? [] : causeTerms(g))])}
+                  />
+                ),
+              },
+            ]}
+          />
+          <DataList
+            label="Incidents"
+            noun="incident"
+            className=""
+            list={list}
+            rowKey={(i) => i.incidentKey}
+            rowLabel={instanceName}
+            rowHref={elementInstanceUrl}
+            toolbar={
+              <>
+                <FilterBox state={state} />
+                <SavedFilters />
+              </>
+            }
+            selection={canRetryAll() ? selection : undefined}
+            selectionActions={
+              <button className="btn small" disabled={!isRetryable} onClick={retrySelected}>
+                Retry selected
+              </button>
+            }
+            empty={
+              terms.length ? undefined : (
+                <>
+                  <b>No open incidents.</b>Failed jobs and expression errors appear here.
+                </>
+              )
+            }
+            columns={[
+              {
+                header: 'Instance',
+                sort: 'processInstanceKey',
+                className: 'truncate',
+                cell: (i) => (
+                  <Link href={elementInstanceUrl(i)}>
+                    <b>{instanceName(i)}</b>
+                  </Link>
+                ),
+              },
+              {
+                header: 'Process',
+                sort: 'processDefinitionId',
+                className: 'truncate',
+                cell: (i) => groupOf(i)?.processName || i.processDefinitionId,
+              },
+              {
+                header: 'Element',
+                sort: 'elementId',
+                className: 'truncate',
+                cell: (i) => groupOf(i)?.elementName || i.elementId,
+              },
+              {
+                header: 'Error message',
+                className: 'truncate fill',
+                cell: (i) => (
+                  <span title={i.errorMessage}>
+                    <StateLabel
+                      status={[i.state === 'ACTIVE' ? 'error' : 'done', i.errorMessage || formatEnum(i.errorType)]}
+                    />
+                  </span>
+                ),
+              },
+              { header: 'Created', sort: 'creationTime', cell: (i) => <Timestamp time={i.creationTime} /> },
+              {
+                header: 'Age',
+                className: 'num',
+                cell: (i) =>
+                  i.state === 'ACTIVE' ? formatRoughDuration(now - Date.parse(i.creationTime)) : formatEnum(i.state),
+              },
+            ]}
+          />
+        </div>
       </main>
       <Timeline>
         <ActivityStrip />
@@ -116,28 +164,14 @@ export default function Incidents() {
   )
 }
 
-// useNames loads the process instances and element names for the incidents in two requests.
-function useNames(incidents: Incident[]) {
-  const keys = [...new Set(incidents.map((i) => i.processInstanceKey))].sort()
-  const enabled = keys.length > 0
-  const instances = useApi(
-    'searchProcessInstances',
-    { body: { filter: { processInstanceKey: { $in: keys } }, page: { limit: 1000 } } },
-    { enabled },
-  ).data
-  const elements = useApi(
-    'searchElementInstances',
-    {
-      body: {
-        filter: { hasIncident: true, state: 'ACTIVE' },
-        sort: [{ field: 'elementInstanceKey', order: 'DESC' }],
-        page: { limit: 2000 },
-      },
-    },
-    { enabled },
-  ).data
-  return {
-    instances: Object.fromEntries((instances?.items ?? []).map((i) => [i.processInstanceKey, i])),
-    elements: Object.fromEntries((elements?.items ?? []).map((e) => [e.elementInstanceKey, e.elementName])),
-  }
+function Cause({ group, isSelected, onClick }: { group: IncidentGroup; isSelected: boolean; onClick: () => void }) {
+  const { title, place, details } = describeCause(group)
+  return (
+    <button className="entry" aria-pressed={isSelected} onClick={onClick}>
+      <b className="truncate">{title}</b>
+      <span>{formatCount(group.incidents)}</span>
+      <small className="truncate">{place}</small>
+      {details && <small className="truncate mono">{details}</small>}
+    </button>
+  )
 }

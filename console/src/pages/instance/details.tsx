@@ -1,27 +1,40 @@
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
+import type { InstanceIncident } from '../../api/incidents'
 import type { ElementInstance } from '../../api/instance-history'
 import type { Instance } from '../../api/instances'
+import type { List } from '../../api/list'
 import type { Model } from '../../api/process-model'
-import { useApi } from '../../api/query'
 import { can } from '../../api/server-info'
-import { useTimers } from '../../api/timers'
 import { ExpressionDialog } from '../../components/expression-dialog'
 import { Tabs } from '../../components/tabs'
-import { capitalize, formatCount, formatDateTime, formatDuration, formatEnum, formatFullDate } from '../../lib/format'
+import { formatCount, formatDateTime, formatDuration, formatEnum, formatFullDate } from '../../lib/format'
+import { AgentEntries } from './agents'
+import type { DetailScope } from './entry-list'
+import {
+  AuditEntries,
+  CalledEntries,
+  DecisionEntries,
+  IncidentEntries,
+  JobEntries,
+  TaskEntries,
+  WaitStateEntries,
+} from './related-lists'
 import { Mappings, TimersAndMessages } from './subscriptions'
 import { Variables } from './variables'
 
 interface DetailsProps {
   instance: Instance
   elementId?: string // the selected element
-  elementInstance?: ElementInstance // latest instance of the selected element
+  elementInstance?: ElementInstance // the selected instance of that element
+  scopePath: string[] // its scopes and its own key, if it was selected in the tree
+  incidents: List<InstanceIncident>
   elementInstances: ElementInstance[]
   model?: Model
   name: (element: string) => string
   onDeselect: () => void
 }
 
-// Details shows the variables, jobs, subscriptions and audit log of the instance or its selected element.
+// Details shows the variables and the related lists of the instance or its selected element.
 export function Details({
   instance,
   elementId,
@@ -29,47 +42,41 @@ export function Details({
   elementInstances,
   model,
   name,
+  scopePath,
+  incidents,
   onDeselect,
 }: DetailsProps) {
   const [tab, setTab] = useState('Variables')
   const [adding, setAdding] = useState(false)
   const [isEvaluating, setEvaluating] = useState(false)
   const key = instance.processInstanceKey
-  const jobs = useApi('searchJobs', {
-    body: {
-      filter: { processInstanceKey: key, elementId: elementId },
-      sort: [{ field: 'jobKey', order: 'DESC' }],
-      page: { limit: 100 },
-    },
-  }).data
-  const subscriptions = useApi('searchMessageSubscriptions', {
-    body: { filter: { processInstanceKey: key, elementId: elementId }, page: { limit: 100 } },
-  }).data
-  const timers = useTimers(key).filter(
-    (t) => !elementId || [t.of, t.element, model?.parents[t.element]].includes(elementId),
-  )
   const scopes = elementInstance && [
     key,
-    ...enclosingScopes(model, elementInstances, elementInstance),
-    elementInstance.elementInstanceKey,
+    ...(scopePath.length > 1
+      ? scopePath
+      : [...enclosingScopes(model, elementInstances, elementInstance), elementInstance.elementInstanceKey]),
   ]
-  const log = useApi(
-    'searchAuditLogs',
-    {
-      body: {
-        filter: { processInstanceKey: key },
-        sort: [{ field: 'timestamp', order: 'DESC' }],
-        page: { limit: 100 },
-      },
-    },
-    { enabled: can('searchAuditLogs') },
-  ).data
-  const tabs: Record<string, number | undefined> = {
-    Variables: 0,
-    Jobs: jobs?.page.totalItems,
-    'Timers and messages': timers.length + (subscriptions?.page.totalItems ?? 0),
+  const scope: DetailScope = {
+    filter: { processInstanceKey: key, elementInstanceKey: elementInstance?.elementInstanceKey },
+    name,
   }
-  if (can('searchAuditLogs')) tabs['Audit log'] = log?.page.totalItems
+  const has = (type: ElementInstance['type']) => elementInstances.some((e) => e.type === type)
+  const ifActivated = (list: ReactNode) =>
+    elementId && !elementInstance ? <p className="none muted">This element has not been activated.</p> : list
+  // Tabs that depend on the instance come last, so that the others never move.
+  const lists: Record<string, ReactNode> = {
+    Incidents: <IncidentEntries {...scope} list={incidents} />,
+    'Wait states': ifActivated(<WaitStateEntries {...scope} />),
+    Jobs: ifActivated(<JobEntries {...scope} />),
+    'Timers and messages': (
+      <TimersAndMessages {...scope} tenant={instance.tenantId} elementId={elementId} model={model} />
+    ),
+    'Audit log': can('searchAuditLogs') && <AuditEntries {...scope} />,
+    Tasks: has('USER_TASK') && ifActivated(<TaskEntries {...scope} />),
+    Decisions: has('BUSINESS_RULE_TASK') && ifActivated(<DecisionEntries {...scope} />),
+    'Called instances': has('CALL_ACTIVITY') && ifActivated(<CalledEntries {...scope} />),
+    Agents: /<(\w+:)?agentDefinition\b/.test(model?.xml ?? '') && <AgentEntries {...scope} />,
+  }
   return (
     <section className="card details-panel" aria-label="Details">
       {elementId && (
@@ -85,6 +92,7 @@ export function Details({
                   : `since ${formatDateTime(elementInstance.startDate)}`}
               </span>
             )}
+            {elementInstance && <small className="mono key">{elementInstance.elementInstanceKey}</small>}
           </span>
           <button className="btn small plain" onClick={onDeselect}>
             Whole instance
@@ -93,14 +101,16 @@ export function Details({
       )}
       <Tabs
         label="Details"
-        tabs={Object.keys(tabs)}
+        tabs={['Variables', ...Object.keys(lists).filter((t) => lists[t])]}
         selected={tab}
         onSelect={setTab}
-        renderLabel={(t) => (
-          <>
-            {t} {!!tabs[t] && formatCount(tabs[t])}
-          </>
-        )}
+        renderLabel={(t) =>
+          t === 'Incidents' && incidents.items.length ? (
+            <span className="error">Incidents {formatCount(incidents.items.length)}</span>
+          ) : (
+            t
+          )
+        }
       />
       <div className="body" role="tabpanel" tabIndex={0} aria-label={tab}>
         {tab === 'Variables' && elementId && !elementInstance && (
@@ -113,55 +123,14 @@ export function Details({
             elementInstance={elementId ? elementInstance : undefined}
             name={name}
             adding={adding}
+            elementInstances={elementInstances}
             onAdded={() => setAdding(false)}
           />
         )}
         {tab === 'Variables' && elementId && model?.mappings[elementId] && (
           <Mappings mappings={model.mappings[elementId]} />
         )}
-        {tab === 'Jobs' && (
-          <ul className="detail-list">
-            {jobs?.items.map((j) => (
-              <li key={j.jobKey}>
-                <b className="truncate">{j.type}</b>
-                <span className={j.state === 'FAILED' || j.state === 'ERROR_THROWN' ? 'error' : 'muted'}>
-                  {formatEnum(j.state)}
-                  {j.worker && ` by ${j.worker}`}
-                </span>
-                <small>
-                  {name(j.elementId ?? '')}, {j.retries} {j.retries === 1 ? 'retry' : 'retries'} left
-                  {j.state === 'CREATED' && j.deadline ? `, activated until ${formatDateTime(j.deadline)}` : ''}
-                  {j.errorMessage && `: ${j.errorMessage}`}
-                </small>
-              </li>
-            ))}
-            {jobs && !jobs.items.length && (
-              <li className="muted">No jobs{elementId ? ' for this element' : ' yet'}.</li>
-            )}
-          </ul>
-        )}
-        {tab === 'Timers and messages' && (
-          <TimersAndMessages
-            timers={timers}
-            messages={subscriptions}
-            tenant={instance.tenantId}
-            isElementSelected={!!elementId}
-            name={name}
-          />
-        )}
-        {tab === 'Audit log' && (
-          <ul className="detail-list">
-            {log?.items.map((l) => (
-              <li key={l.auditLogKey}>
-                <b className="truncate">
-                  {capitalize(formatEnum(l.operationType))} {formatEnum(l.entityType)}
-                </b>
-                <span className="muted">{l.actorId ?? 'anonymous'}</span>
-                <small title={formatFullDate(l.timestamp)}>{formatDateTime(l.timestamp)}</small>
-              </li>
-            ))}
-          </ul>
-        )}
+        {lists[tab]}
       </div>
       {tab === 'Variables' && (!elementId || elementInstance) && (
         <div className="variable-actions">
@@ -170,7 +139,7 @@ export function Details({
               Evaluate expression
             </button>
           )}
-          {!elementInstance?.endDate && instance.state === 'ACTIVE' && can('createElementInstanceVariables') && (
+          {!elementInstance?.endDate && !instance.endDate && can('createElementInstanceVariables') && (
             <button className="btn small plain" onClick={() => setAdding(true)}>
               Add variable
             </button>

@@ -117,12 +117,12 @@ export function InstanceHistory(props: InstanceHistoryProps) {
           x={x}
           cursorX={cursorX}
           stop={stop}
-          open={instance.state === 'ACTIVE'}
+          open={!instance.endDate}
           onSeek={(fraction) => onSeek(fraction >= 0.995 ? Infinity : start + fraction * length)}
         />
         <div className="rates">
           {until === Infinity ? (
-            <span>{instance.state === 'ACTIVE' ? 'Live' : 'Finished'}</span>
+            <span>{instance.endDate ? 'Finished' : 'Live'}</span>
           ) : (
             <button onClick={() => onSeek(Infinity)}>Esc: back</button>
           )}
@@ -252,7 +252,7 @@ function ElementRow(props: RowProps) {
       {isExpanded &&
         called
           ?.filter((s) => !s.type.includes('GATEWAY'))
-          .slice(0, 12)
+          .slice(-12) // a preview; the row links to the called instance
           .map((s) => (
             <ElementRow
               key={s.elementInstanceKey}

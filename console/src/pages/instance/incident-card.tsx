@@ -1,23 +1,27 @@
+import { Link } from 'wouter'
 import { canRetry, type Incident, retryIncident } from '../../api/incidents'
 import { exactErrorFilter } from '../../api/instance-filter'
-import type { Model } from '../../api/process-model'
+import { elementInstanceUrl, type Instance } from '../../api/instances'
+import { elementName, useModel } from '../../api/process-model'
 import { useApi, useCommand } from '../../api/query'
 import { can } from '../../api/server-info'
 import { canRetryAll, confirmRetryAll } from '../../components/retry'
-import { capitalize, describeIncident, formatDateTime, formatFullDate, formatTime, plural } from '../../lib/format'
+import { capitalize, describeIncident, formatDateTime, formatFullDate, plural } from '../../lib/format'
 import type { TokenChange } from './modification'
 
 interface IncidentCardProps {
   incident: Incident
   otherIncidentCount: number
   noun: string
-  model?: Model
-  name: (element: string) => string
+  instance: Instance // the instance on the page, which may have called the instance of the incident
   onPlan: (change: TokenChange) => void
 }
 
 // IncidentCard shows an incident, the number of similar incidents, and actions to resolve them.
-export function IncidentCard({ incident, otherIncidentCount, noun, model, name, onPlan }: IncidentCardProps) {
+export function IncidentCard({ incident, otherIncidentCount, noun, instance, onPlan }: IncidentCardProps) {
+  const model = useModel(incident.processDefinitionKey, incident.processDefinitionId)
+  const isCalled = incident.processInstanceKey !== instance.processInstanceKey
+  const isSuspended = !isCalled && instance.state === 'SUSPENDED'
   const { title, details } = describeIncident(incident.errorType, incident.errorMessage)
   const { elementId, processDefinitionId, errorMessage, tenantId } = incident
   const sameErrorFilter = { elementId, processDefinitionId, errorMessage, tenantId }
@@ -45,29 +49,34 @@ export function IncidentCard({ incident, otherIncidentCount, noun, model, name, 
     <section className="card incident-card" aria-label="Incident">
       <h2>{title}</h2>
       <p title={formatFullDate(incident.creationTime)}>
-        {name(incident.elementId)} {isJob ? 'failed and has no retries left' : 'has an incident'},{' '}
+        {elementName(model, elementId)} {isJob ? 'failed and has no retries left' : 'has an incident'},{' '}
         {formatDateTime(incident.creationTime)}
       </p>
+      {isCalled && (
+        <p>
+          <Link className="link" href={elementInstanceUrl(incident)}>
+            In the called instance of {model?.title || processDefinitionId}
+          </Link>
+        </p>
+      )}
       {details && (
         <code className="mono cause" tabIndex={0}>
           {details}
         </code>
       )}
-      <p className="related">
-        {sameErrorCount > 1 &&
-          `${sameErrorCount - 1} more ${sameErrorCount === 2 ? noun : noun + 's'} failed here with the same error. `}
-        {lastCompleted?.endDate &&
-          `Another instance completed this element at ${formatTime(lastCompleted.endDate)}, so a retry may succeed. `}
-        {otherIncidentCount > 0 && `${capitalize(plural(otherIncidentCount, 'other incident'))} in this ${noun}.`}
-      </p>
+
       <div className="out">
         {canRetry() && (
-          <button className="btn primary" disabled={retry.isPending} onClick={() => retry.mutate()}>
+          <button className="btn primary" disabled={retry.isPending || isSuspended} onClick={() => retry.mutate()}>
             Retry
           </button>
         )}
-        {next?.length === 1 && can('modifyProcessInstance') && (
-          <button className="btn" onClick={() => onPlan({ from: elementId, to: next[0].to })}>
+        {!isCalled && can('modifyProcessInstance') && (
+          <button
+            className="btn"
+            disabled={next?.length !== 1 || isSuspended}
+            onClick={() => onPlan({ from: elementId, to: next![0].to })}
+          >
             Skip element
           </button>
         )}
@@ -77,6 +86,14 @@ export function IncidentCard({ incident, otherIncidentCount, noun, model, name, 
           </button>
         )}
       </div>
+      <p className="related">
+        {isSuspended && `Resume the ${noun} before you retry. `}
+        {sameErrorCount > 1 &&
+          `${sameErrorCount - 1} more ${sameErrorCount === 2 ? noun : noun + 's'} failed here with the same error. `}
+        {lastCompleted?.endDate &&
+          `Another instance completed this element at ${formatDateTime(lastCompleted.endDate)}, so a retry may succeed. `}
+        {otherIncidentCount > 0 && `${capitalize(plural(otherIncidentCount, 'other incident'))} in this ${noun}.`}
+      </p>
     </section>
   )
 }

@@ -1,23 +1,36 @@
 import { useMemo, useState } from 'react'
-import { Link, useLocation, useSearch } from 'wouter'
+import { Link, useLocation } from 'wouter'
 import { callApi } from '../../api/client'
-import { canRetry, retryIncident } from '../../api/incidents'
-import { buildHistoryRows, diagramMarkers, useElementInstances, useTakenFlows } from '../../api/instance-history'
+import { canRetry, type InstanceIncident, retryIncident, useInstanceIncidents } from '../../api/incidents'
+import {
+  buildHistoryRows,
+  diagramMarkers,
+  type ElementInstance,
+  maxElementInstances,
+  useElementInstancesQuery,
+  useTakenFlows,
+} from '../../api/instance-history'
+import type { Instance } from '../../api/instances'
+import { completeList } from '../../api/list'
 import { elementName, useModel } from '../../api/process-model'
-import { isClientError, refetchLiveQueries, useApi } from '../../api/query'
+import { isClientError, refetchLiveQueries, useApi, useCommand } from '../../api/query'
 import { can } from '../../api/server-info'
 import { tenantQuery, useTenant } from '../../api/tenant'
 import { useMigrationTargets } from '../../api/versions'
 import { confirmAction } from '../../components/confirm'
-import { type Badge, Diagram } from '../../components/diagram'
+import { type Badge, Diagram, ModelStatus } from '../../components/diagram'
+import { suspensionEffect } from '../../components/instance-state'
 import { MigrateDialog } from '../../components/migrate-dialog'
 import { usePageActions } from '../../components/page-actions'
+import { combineQueries, lookupFailureTitle, QueryStatus } from '../../components/query-status'
 import { Timeline } from '../../components/timeline'
-import { capitalize, describeIncident, formatDuration, formatRoughDuration } from '../../lib/format'
+import { capitalize, describeIncident, formatCount, formatDuration, formatRoughDuration } from '../../lib/format'
 import { usePageTitle } from '../../lib/page-title'
 import { notify } from '../../lib/toasts'
+import { useUrlState } from '../../lib/url-state'
 import { useNow } from '../../lib/use-now'
 import { Details } from './details'
+import { ElementTree } from './element-tree'
 import { InstanceHistory } from './history'
 import { IncidentCard } from './incident-card'
 import { ModificationPanel, useModificationPlan } from './modification'
@@ -26,33 +39,40 @@ import './instance.css'
 // InstancePage shows the diagram, incidents, details and history of a process instance.
 export default function InstancePage({ params }: { params: { key: string } }) {
   const key = params.key
-  const [pathname, navigate] = useLocation()
-  const elementId = new URLSearchParams(useSearch()).get('at') ?? undefined
+  const [, navigate] = useLocation()
+  const [query, updateUrl] = useUrlState()
+  const elementId = query.get('at') ?? undefined
+  const scopePath = query.getAll('scope') // ends with the key of the selected element instance
   const [until, setUntil] = useState(Infinity)
 
   const [migrating, setMigrating] = useState(false)
   const now = useNow()
   const tenant = useTenant()
 
-  const { data: instance, error } = useApi(
-    'getProcessInstance',
-    { path: { processInstanceKey: key } },
-    { discardPrevious: true },
-  )
+  const {
+    data: instance,
+    error,
+    refetch,
+  } = useApi('getProcessInstance', { path: { processInstanceKey: key } }, { discardPrevious: true })
   const model = useModel(instance?.processDefinitionKey, instance?.processDefinitionId)
-  const elementInstances = useElementInstances(key)
+  const elementsQuery = useElementInstancesQuery(key)
+  const elementInstances = elementsQuery.data?.items
   const flows = useTakenFlows(key)
-  const incidents = useApi(
-    'searchIncidents',
-    {
-      body: {
-        filter: { processInstanceKey: key },
-        sort: [{ field: 'creationTime', order: 'ASC' }],
-        page: { limit: 100 },
-      },
-    },
-    { discardPrevious: true },
-  ).data?.items
+  const incidentsQuery = useInstanceIncidents(key)
+  const open = incidentsQuery.data ?? []
+  // The diagram and the history also show the incident of a called instance at its call activity.
+  const incidents = useMemo(
+    () =>
+      open.flatMap((i) =>
+        i.localKey && i.localKey !== i.elementInstanceKey
+          ? [i, { ...i, incidentKey: `${i.incidentKey}-call`, elementInstanceKey: i.localKey }]
+          : i,
+      ),
+    [incidentsQuery.data],
+  )
+  const { elementInstance, incident } = useSelectedElement(elementId, scopePath.at(-1), elementInstances, open)
+  const status = combineQueries({ data: instance, error, refetch }, incidentsQuery, elementsQuery)
+  // The history previews one called instance per call activity. The details list all of them.
   const called = useApi(
     'searchProcessInstances',
     {
@@ -81,6 +101,15 @@ export default function InstancePage({ params }: { params: { key: string } }) {
       success: 'Deleted.',
       run: () => callApi('deleteProcessInstance', { path }).then(() => navigate('/instances')),
     })
+  const suspend = () =>
+    confirmAction({
+      title: `Suspend this ${noun}?`,
+      action: `Suspend the ${noun}`,
+      effect: suspensionEffect,
+      success: 'Suspended.',
+      run: () => callApi('suspendProcessInstance', { path }),
+    })
+  const resume = useCommand(() => callApi('resumeProcessInstance', { path }), 'Resumed.')
   const plan = useModificationPlan(model, elementInstances ?? [])
   const migrationTargets = useMigrationTargets(
     instance?.processDefinitionId,
@@ -88,13 +117,12 @@ export default function InstancePage({ params }: { params: { key: string } }) {
     can('migrateProcessInstance'),
   )
 
-  const open = incidents?.filter((i) => i.state === 'ACTIVE') ?? []
   const historyRows = useMemo(
     () => buildHistoryRows(elementInstances ?? [], model, called ?? []),
     [elementInstances, model, called],
   )
   const markers = useMemo(
-    () => diagramMarkers(elementInstances ?? [], model, incidents ?? [], until, flows),
+    () => diagramMarkers(elementInstances ?? [], model, incidents, until, flows),
     [elementInstances, model, incidents, until, flows],
   )
   const badges = useMemo(() => badgesOf(historyRows, markers, until), [historyRows, markers, until])
@@ -110,6 +138,10 @@ export default function InstancePage({ params }: { params: { key: string } }) {
             note: describeIncident(i.errorType, i.errorMessage).title,
             run: () => void retryIncident(i).then(refetchLiveQueries, (e: Error) => notify(e.message, 'error')),
           })),
+          ...(can('migrateProcessInstance') && migrationTargets.length
+            ? [{ text: `Migrate this ${noun}`, run: () => setMigrating(true) }]
+            : []),
+          ...(can('suspendProcessInstance') ? [{ text: `Suspend this ${noun}`, run: suspend }] : []),
           ...(can('cancelProcessInstance') ? [{ text: `Cancel this ${noun}`, run: cancel }] : []),
         ]
       : [],
@@ -119,7 +151,7 @@ export default function InstancePage({ params }: { params: { key: string } }) {
     return (
       <>
         <main className="error-page">
-          <h1>Instance not found.</h1>
+          <h1>{lookupFailureTitle(error, 'Instance')}</h1>
           <p>
             {error.message}
             {tenant && ' It may belong to a different tenant.'}
@@ -134,21 +166,22 @@ export default function InstancePage({ params }: { params: { key: string } }) {
       </>
     )
   }
-  if (!instance)
+  if (!instance || !status.data)
     return (
       <>
-        <main className="instance" />
+        <main>
+          <QueryStatus query={status} subject="the instance" />
+        </main>
         <Timeline>
           <div className="strip" />
         </Timeline>
       </>
     )
+  const isSuspended = instance.state === 'SUSPENDED'
   const started = Date.parse(instance.startDate)
   const duration = (instance.endDate ? Date.parse(instance.endDate) : now) - started
   const select = (id?: string) =>
-    navigate(pathname + (id && id !== elementId && model?.types[id] ? `?at=${encodeURIComponent(id)}` : ''), {
-      replace: true,
-    })
+    updateUrl({ at: id && id !== elementId && model?.types[id] ? id : undefined, scope: undefined })
   return (
     <>
       <main className="instance">
@@ -180,31 +213,52 @@ export default function InstancePage({ params }: { params: { key: string } }) {
               <span className="truncate">
                 {capitalize(noun)} {instance.businessId || key}
               </span>
-              <StateBadge state={instance.state} incidentTime={open[0]?.creationTime} duration={duration} now={now} />
+              <StateBadge instance={instance} incidentTime={open[0]?.creationTime} duration={duration} now={now} />
             </h1>
           </div>
-          {instance.state === 'ACTIVE' && can('modifyProcessInstance') && !plan.isOpen && (
-            <button className="btn" onClick={() => plan.begin()}>
+          {!instance.endDate && can('modifyProcessInstance') && (
+            <button className="btn" disabled={isSuspended || plan.isOpen} onClick={() => plan.begin()}>
               Modify
             </button>
           )}
-          {instance.state === 'ACTIVE' && migrationTargets.length > 0 && can('migrateProcessInstance') && (
-            <button className="btn" onClick={() => setMigrating(true)}>
+          {!instance.endDate && can('migrateProcessInstance') && (
+            <button
+              className="btn"
+              disabled={isSuspended || !migrationTargets.length}
+              onClick={() => setMigrating(true)}
+            >
               Migrate
             </button>
           )}
-          {instance.state !== 'ACTIVE' && can('deleteProcessInstance') && (
+          {instance.state === 'ACTIVE' && can('suspendProcessInstance') && (
+            <button className="btn" onClick={suspend}>
+              Suspend
+            </button>
+          )}
+          {isSuspended && can('resumeProcessInstance') && (
+            <button className="btn primary" disabled={resume.isPending} onClick={() => resume.mutate()}>
+              Resume
+            </button>
+          )}
+          {instance.endDate && can('deleteProcessInstance') && (
             <button className="btn danger" onClick={remove}>
               Delete
             </button>
           )}
-          {instance.state === 'ACTIVE' && can('cancelProcessInstance') && (
+          {!instance.endDate && can('cancelProcessInstance') && (
             <button className="btn danger" onClick={cancel}>
               Cancel
             </button>
           )}
         </div>
+        <ElementTree
+          instanceKey={key}
+          incidents={open}
+          selectedKey={elementInstance?.elementInstanceKey}
+          onSelect={(at, scope) => updateUrl({ at, scope })}
+        />
         <div className="card canvas">
+          {!model && <ModelStatus definition={instance.processDefinitionKey} />}
           {model && (
             <Diagram
               xml={model.xml}
@@ -218,22 +272,30 @@ export default function InstancePage({ params }: { params: { key: string } }) {
           {until !== Infinity && <span className="pill moment">state after {formatDuration(until - started)}</span>}
         </div>
         <div className="side">
+          <QueryStatus query={status} subject="the instance" />
+          {elementsQuery.data?.isPartial && (
+            <p className="muted">
+              The diagram and the history show the active and the first {formatCount(maxElementInstances)} element
+              instances. The tree has all of them.
+            </p>
+          )}
           {plan.isOpen && <ModificationPanel plan={plan} instance={key} noun={noun} model={model} />}
-          {!plan.isOpen && open.length > 0 && (
+          {!plan.isOpen && incident && (
             <IncidentCard
-              key={open[0].incidentKey}
-              incident={open.find((i) => i.elementId === elementId) ?? open[0]}
+              key={incident.incidentKey}
+              incident={incident}
+              instance={instance}
               otherIncidentCount={open.length - 1}
               noun={noun}
-              model={model}
-              name={(id) => elementName(model, id)}
               onPlan={plan.begin}
             />
           )}
           <Details
             instance={instance}
             elementId={elementId}
-            elementInstance={elementInstances?.filter((s) => s.elementId === elementId).at(-1)}
+            elementInstance={elementInstance}
+            scopePath={scopePath}
+            incidents={completeList(incidentsQuery, open)}
             elementInstances={elementInstances ?? []}
             model={model}
             name={(id) => elementName(model, id)}
@@ -244,7 +306,7 @@ export default function InstancePage({ params }: { params: { key: string } }) {
       <InstanceHistory
         instance={instance}
         rows={historyRows}
-        incidents={incidents ?? []}
+        incidents={incidents}
         model={model}
         elementId={elementId}
         onSelect={select}
@@ -266,19 +328,44 @@ export default function InstancePage({ params }: { params: { key: string } }) {
   )
 }
 
+// useSelectedElement returns the element instance and the incident to show. If only an element is selected, it prefers
+// an instance with an incident, so that the error and the variables belong together.
+function useSelectedElement(
+  elementId: string | undefined,
+  key: string | undefined,
+  all: ElementInstance[] | undefined,
+  incidents: InstanceIncident[],
+) {
+  const candidates = all?.filter((e) => (key ? e.elementInstanceKey === key : e.elementId === elementId)) ?? []
+  const fetched = useApi(
+    'getElementInstance',
+    { path: { elementInstanceKey: key ?? '' } },
+    { enabled: !!key && !!all && !candidates.length, discardPrevious: true },
+  ).data
+  const keys = new Set(candidates.map((e) => e.elementInstanceKey))
+  const incident = incidents.find((i) => keys.has(i.localKey ?? ''))
+  return {
+    elementInstance:
+      candidates.find((e) => e.elementInstanceKey === incident?.localKey) ?? candidates.at(-1) ?? fetched,
+    incident: incident ?? (key ? undefined : incidents[0]),
+  }
+}
+
 function StateBadge({
-  state,
+  instance: { state, suspendedDate },
   incidentTime,
   duration,
   now,
 }: {
-  state: string
+  instance: Instance
   incidentTime?: string
   duration: number
   now: number
 }) {
   if (state === 'COMPLETED') return <span className="pill">completed in {formatDuration(duration)}</span>
   if (state === 'TERMINATED') return <span className="pill">canceled after {formatDuration(duration)}</span>
+  if (suspendedDate)
+    return <span className="pill wait">suspended for {formatRoughDuration(now - Date.parse(suspendedDate))}</span>
   if (incidentTime)
     return <span className="pill error">incident for {formatRoughDuration(now - Date.parse(incidentTime))}</span>
   return <span className="pill run">active for {formatRoughDuration(duration)}</span>

@@ -1,60 +1,81 @@
 import { useState } from 'react'
-import type { ResponseOf } from '../../api/client'
-import type { Mapping } from '../../api/process-model'
+import { completeList, useList } from '../../api/list'
+import type { Mapping, Model } from '../../api/process-model'
 import { can } from '../../api/server-info'
-import type { PendingTimer } from '../../api/timers'
+import { useTimers } from '../../api/timers'
+import { Timestamp } from '../../components/cells'
 import { PublishDialog } from '../../components/publish-dialog'
-import { formatDateTime, formatEnum, formatFullDate, formatRoughDuration } from '../../lib/format'
+import { formatDateTime, formatEnum, formatRoughDuration } from '../../lib/format'
 import { useNow } from '../../lib/use-now'
+import { type DetailScope, EntryList } from './entry-list'
 
-interface TimersAndMessagesProps {
-  timers: PendingTimer[]
-  messages?: ResponseOf<'searchMessageSubscriptions'>
+interface TimersAndMessagesProps extends DetailScope {
   tenant: string
-  isElementSelected: boolean
-  name: (element: string) => string
+  elementId?: string
+  model?: Model
 }
 
+// maxTimers is the number of timers that the server returns at most.
+const maxTimers = 100
+
 // TimersAndMessages lists pending timers and message subscriptions, and can publish a matching message.
-export function TimersAndMessages({ timers, messages, tenant, isElementSelected, name }: TimersAndMessagesProps) {
+export function TimersAndMessages({
+  filter: { processInstanceKey },
+  tenant,
+  elementId,
+  model,
+  name,
+}: TimersAndMessagesProps) {
   const [sending, send] = useState<{ name: string; correlationKey: string }>()
   const now = useNow()
+  const query = useTimers(processInstanceKey)
+  const timers = query.data?.filter(
+    (t) => !elementId || [t.of, t.element, model?.parents[t.element]].includes(elementId),
+  )
   return (
-    <ul className="detail-list">
-      {timers.map((t, i) => (
-        <li key={i}>
-          <b className="truncate">{name(t.element) === t.element ? 'Timer' : name(t.element)}</b>
-          <span className="muted">{t.due > now ? `in ${formatRoughDuration(t.due - now)}` : 'due'}</span>
-          <small title={formatFullDate(t.due)}>
-            {t.of && t.of !== t.element && `${name(t.of)}, `}due {formatDateTime(t.due)}
-          </small>
-        </li>
-      ))}
-      {messages?.items.map((w) => (
-        <li key={w.messageSubscriptionKey}>
-          <b className="truncate">{w.messageName}</b>
-          <span className="muted">
-            {w.messageSubscriptionState === 'CREATED' ? 'open' : formatEnum(w.messageSubscriptionState)}
-          </span>
-          <small>
-            {name(w.elementId)}, key <span className="mono">{w.correlationKey}</span>,{' '}
-            {formatDateTime(w.lastUpdatedDate)}
-          </small>
-          {w.messageSubscriptionState === 'CREATED' && can('correlateMessage') && (
-            <button
-              className="btn small"
-              onClick={() => send({ name: w.messageName, correlationKey: w.correlationKey ?? '' })}
-            >
-              Publish message
-            </button>
-          )}
-        </li>
-      ))}
-      {messages && !messages.items.length && !timers.length && (
-        <li className="muted">No timers or message subscriptions{isElementSelected ? ' for this element' : ''}.</li>
+    <div>
+      <EntryList
+        list={completeList(query, timers)}
+        noun="timer"
+        entry={(t) => ({
+          key: String(timers!.indexOf(t)),
+          title: name(t.element) === t.element ? 'Timer' : name(t.element),
+          note: t.due > now ? `in ${formatRoughDuration(t.due - now)}` : 'due',
+          details: (
+            <>
+              {t.of && t.of !== t.element && `${name(t.of)}, `}due <Timestamp time={t.due} />
+            </>
+          ),
+        })}
+      />
+      {query.data?.length === maxTimers && (
+        <p className="none muted">Only the next {maxTimers} timers of the instance are listed.</p>
       )}
+      <EntryList
+        list={useList('searchMessageSubscriptions', { filter: { processInstanceKey, elementId } })}
+        noun="message subscription"
+        entry={(w) => ({
+          key: w.messageSubscriptionKey,
+          title: w.messageName,
+          note: w.messageSubscriptionState === 'CREATED' ? 'open' : formatEnum(w.messageSubscriptionState),
+          details: (
+            <>
+              {name(w.elementId)}, key <span className="mono">{w.correlationKey}</span>,{' '}
+              {formatDateTime(w.lastUpdatedDate)}
+              {w.messageSubscriptionState === 'CREATED' && can('correlateMessage') && (
+                <button
+                  className="btn small"
+                  onClick={() => send({ name: w.messageName, correlationKey: w.correlationKey ?? '' })}
+                >
+                  Publish message
+                </button>
+              )}
+            </>
+          ),
+        })}
+      />
       {sending && <PublishDialog {...sending} tenant={tenant} onClose={() => send(undefined)} />}
-    </ul>
+    </div>
   )
 }
 

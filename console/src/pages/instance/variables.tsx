@@ -1,17 +1,22 @@
 import { useState } from 'react'
 import { callApi } from '../../api/client'
+import { containsText } from '../../api/filter-conditions'
 import type { ElementInstance } from '../../api/instance-history'
 import type { Instance } from '../../api/instances'
+import { useList } from '../../api/list'
 import { useApi, useCommand } from '../../api/query'
 import { can } from '../../api/server-info'
 import { Dialog } from '../../components/dialog'
-import { formatCount } from '../../lib/format'
+import { QueryStatus } from '../../components/query-status'
+import { formatCount, formatTotal } from '../../lib/format'
 import { parseJson, toJson } from '../../lib/json'
+import { useDebounced } from '../../lib/use-debounced'
 
 interface VariablesProps {
   instance: Instance
   elementInstance?: ElementInstance // limits the list to this scope
   name: (element: string) => string
+  elementInstances: ElementInstance[]
   adding: boolean
   onAdded: () => void
 }
@@ -38,34 +43,33 @@ function summarizeValue(value: string): string {
 
 const searchThreshold = 30 // the search field appears above this number of variables
 
-export function Variables({ instance, elementInstance, name, adding, onAdded }: VariablesProps) {
+export function Variables({ instance, elementInstance, elementInstances, name, adding, onAdded }: VariablesProps) {
   const key = instance.processInstanceKey
   const [edited, setEdited] = useState<Edited>()
   const scope = elementInstance?.elementInstanceKey ?? key
   const [text, setText] = useState('')
   const scopeFilter = elementInstance ? { scopeKey: scope } : { processInstanceKey: key }
-  const total =
-    useApi('searchVariables', { body: { filter: scopeFilter, page: { limit: 1 } } }).data?.page.totalItems ?? 0
-  const nameFilter = text.trim() && { name: { $like: `*${text.trim().replace(/[\\*?]/g, '\\$&')}*` } }
-  const { data } = useApi('searchVariables', {
-    body: { filter: { ...scopeFilter, ...nameFilter }, sort: [{ field: 'name', order: 'ASC' }], page: { limit: 500 } },
+  const searched = useDebounced(text.trim())
+  const nameFilter = searched && { name: containsText(searched) }
+  const list = useList('searchVariables', {
+    filter: { ...scopeFilter, ...nameFilter },
+    sort: [{ field: 'name', order: 'ASC' }],
   })
-  const elementInstances = useApi('searchElementInstances', {
-    body: { filter: { processInstanceKey: key, state: 'ACTIVE' }, page: { limit: 100 } },
-  }).data?.items
+  const [isSearchable, setSearchable] = useState(false)
+  if (!isSearchable && list.items.length > searchThreshold) setSearchable(true)
   const scopeLabel = (s: string) =>
     s === key
       ? ''
-      : 'in ' + name(elementInstances?.find((x) => x.elementInstanceKey === s)?.elementId ?? 'a finished element')
-  const items = [...(data?.items ?? [])].sort((a, b) => Number(a.scopeKey !== key) - Number(b.scopeKey !== key))
+      : 'in ' + name(elementInstances.find((x) => x.elementInstanceKey === s)?.elementId ?? 'a finished element')
+  const items = [...list.items].sort((a, b) => Number(a.scopeKey !== key) - Number(b.scopeKey !== key))
   const open = adding ? { name: '', scope } : edited
   return (
     <>
-      {total > searchThreshold && (
+      {isSearchable && (
         <input
           className="input find"
           aria-label="Find a variable"
-          placeholder={`Search ${formatCount(total)} variables by name`}
+          placeholder="Search variables by name"
           value={text}
           onInput={(e) => setText(e.currentTarget.value)}
         />
@@ -90,18 +94,24 @@ export function Variables({ instance, elementInstance, name, adding, onAdded }: 
           </div>
         ))}
       </dl>
-      {data && data.page.totalItems > items.length && (
-        <p className="none muted">Showing the first {formatCount(items.length)}. Search by name to find others.</p>
+      {list.hasNextPage && (
+        <button className="btn small plain" onClick={list.loadNextPage}>
+          Show more ({formatCount(items.length)} of {formatTotal(list.data!)})
+        </button>
       )}
-      {data && !items.length && (
-        <p className="none muted">
-          {nameFilter ? 'No matching variables.' : elementInstance ? 'No local variables.' : 'No variables.'}
-        </p>
-      )}
+      <QueryStatus
+        query={list}
+        subject="variables"
+        compact
+        empty={
+          !items.length &&
+          (nameFilter ? 'No matching variables.' : elementInstance ? 'No local variables.' : 'No variables.')
+        }
+      />
       {open && (
         <VariableDialog
           {...open}
-          readOnly={instance.state !== 'ACTIVE' || !!elementInstance?.endDate || !can('createElementInstanceVariables')}
+          readOnly={!!instance.endDate || !!elementInstance?.endDate || !can('createElementInstanceVariables')}
           onClose={() => {
             setEdited(undefined)
             onAdded()

@@ -1,18 +1,22 @@
+import type { ElementDuration } from '../../api/console-statistics'
 import type { Statistics } from '../../api/element-statistics'
+import { sum } from '../../api/series'
+import { type QueryState, QueryStatus } from '../../components/query-status'
 import { formatCount, formatDuration, plural } from '../../lib/format'
-import type { Durations, Metric } from './heatmap'
+import type { Metric } from './heatmap'
 
 interface ElementRankingProps {
   metric: Metric
   statistics: Statistics
-  durations: Durations
+  durations: ElementDuration[]
+  query: QueryState // loads the data of the metric
   noun: string
   name: (element: string) => string
   onSelect: (element: string) => void
 }
 
 // ElementRanking shows the top five elements for the selected metric as a bar chart.
-export function ElementRanking({ metric, statistics, durations, noun, name, onSelect }: ElementRankingProps) {
+export function ElementRanking({ metric, query, statistics, durations, noun, name, onSelect }: ElementRankingProps) {
   const active = statistics.map((s) => ({ id: s.elementId, value: s.active + s.incidents }))
   const view = {
     counts: {
@@ -26,10 +30,8 @@ export function ElementRanking({ metric, statistics, durations, noun, name, onSe
     },
     time: {
       title: 'Duration by element',
-      note: durations.sampleSize
-        ? `Median of the last ${plural(durations.sampleSize, 'element instance')}`
-        : 'No completed elements',
-      rows: Object.entries(durations.median).map(([id, value]) => ({ id, value })),
+      note: `Medians of ${plural(sum(durations.map((d) => d.completed)), 'completed element')}`,
+      rows: durations.map((d) => ({ id: d.elementId, value: d.median })),
       format: formatDuration,
     },
     incidents: {
@@ -47,7 +49,7 @@ export function ElementRanking({ metric, statistics, durations, noun, name, onSe
   return (
     <div className={`ranking ${metric}`}>
       <h2>{view.title}</h2>
-      <p>{view.note}</p>
+      {!!query.data && <p>{view.note}</p>}
       <ul>
         {rows.map((r) => (
           <li key={r.id}>
@@ -59,11 +61,12 @@ export function ElementRanking({ metric, statistics, durations, noun, name, onSe
           </li>
         ))}
       </ul>
-      {!rows.length && (
-        <p className="none">
-          {metric === 'incidents' ? 'No open incidents.' : metric === 'counts' ? 'No active instances.' : ''}
-        </p>
-      )}
+      <QueryStatus
+        query={query}
+        subject="statistics"
+        compact
+        empty={!rows.length && { incidents: 'No open incidents.', counts: 'No active instances.', time: '' }[metric]}
+      />
     </div>
   )
 }

@@ -1,28 +1,32 @@
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import { Link, useLocation } from 'wouter'
+import { useConsoleStatistics } from '../../api/console-statistics'
 import { useStatistics } from '../../api/element-statistics'
 import { type InstanceFilter, instanceFilterModel, parseInput } from '../../api/instance-filter'
+import { useAll } from '../../api/list'
 import { elementName, useModel } from '../../api/process-model'
 import { useApi } from '../../api/query'
 import { sum } from '../../api/series'
 import { can } from '../../api/server-info'
 import { tenantQuery, useTenant } from '../../api/tenant'
 import { type FilterState, useFilter } from '../../api/use-filter'
-import { Diagram } from '../../components/diagram'
+import { useVersionsOf } from '../../api/versions'
+import { Diagram, ModelStatus } from '../../components/diagram'
 import { FilterBox } from '../../components/filter-box'
 import { InstanceList } from '../../components/instance-list'
 import { usePageActions } from '../../components/page-actions'
+import { QueryStatus } from '../../components/query-status'
 import { canRetryAll, confirmRetryAll } from '../../components/retry'
 import { SavedFilters } from '../../components/saved-filters'
 import { StartDialog } from '../../components/start-dialog'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { findTimeRange, type Term, termValues, timeRangeTerm, withoutKinds } from '../../lib/filter-terms'
-import { formatCount, plural } from '../../lib/format'
+import { formatCount, formatEnum, plural } from '../../lib/format'
 import { usePageTitle } from '../../lib/page-title'
 import { useUrlState } from '../../lib/url-state'
 import { confirmDeleteVersion } from './delete-version'
 import { ElementRanking } from './element-ranking'
-import { buildHeatmap, useDurations } from './heatmap'
+import { buildHeatmap } from './heatmap'
 import './processes.css'
 
 // Process shows the diagram, statistics and filtered instance list of one process.
@@ -41,27 +45,16 @@ export default function Process({ params }: { params: { id: string } }) {
   const tenants = valuesOf('tenant') // several tenants may have a process with this ID
   const tenant = tenants.length === 1 ? tenants[0] : undefined
   const chosenTenant = useTenant()
-  const versions = useApi(
-    'searchProcessDefinitions',
-    {
-      body: {
-        filter: { processDefinitionId: id, tenantId: tenant },
-        sort: [{ field: 'version', order: 'DESC' }],
-        page: { limit: 500 },
-      },
-    },
-    { discardPrevious: true },
-  ).data
+  const versionsQuery = useVersionsOf(id, tenant)
+  const versions = versionsQuery.data
   const numbers = valuesOf('version').map(Number)
   const selectedVersion = numbers.length === 1 ? numbers[0] : 0
-  const matching = versions?.items.filter((d) => !numbers.length || numbers.includes(d.version)) ?? []
-  const showsAllVersions = !selectedVersion && (versions?.items.length ?? 0) > 1
+  const matching = versions?.filter((d) => !numbers.length || numbers.includes(d.version)) ?? []
+  const showsAllVersions = !selectedVersion && (versions?.length ?? 0) > 1
   const definition =
-    versions?.items.find((d) => d.version === selectedVersion) ??
-    versions?.items.find((d) => d.state !== 'DELETED') ??
-    versions?.items[0]
-  const spansTenants = new Set(versions?.items.map((d) => d.tenantId)).size > 1
-  const deleted = definition?.state === 'DELETED'
+    versions?.find((d) => d.version === selectedVersion) ?? versions?.find((d) => d.state === 'ACTIVE') ?? versions?.[0]
+  const spansTenants = new Set(versions?.map((d) => d.tenantId)).size > 1
+  const deleted = !!definition && definition.state !== 'ACTIVE'
   const key = definition?.processDefinitionKey
   const model = useModel(key, id)
   const conditions = withoutKinds(terms, 'version')
@@ -79,9 +72,10 @@ export default function Process({ params }: { params: { id: string } }) {
   const filter = { ...definitionFilter, ...instanceFields, ...(showsAllVersions && { processDefinitionVersion }) }
 
   const countOnly = { page: { limit: 1 } }
-  const running = useApi('getProcessDefinitionInstanceVersionStatistics', {
-    body: { filter: { processDefinitionId: id }, page: { limit: 1000 } },
-  }).data?.items.filter((v) => (showsAllVersions ? !tenant || v.tenantId === tenant : v.processDefinitionKey === key))
+  const running = useAll('getProcessDefinitionInstanceVersionStatistics', {
+    filter: { processDefinitionId: id },
+    byOffset: true,
+  }).data?.filter((v) => (showsAllVersions ? !tenant || v.tenantId === tenant : v.processDefinitionKey === key))
   const incidentCount = sum(running?.map((v) => v.activeInstancesWithIncidentCount) ?? [])
   const ended = useApi(
     'searchProcessInstances',
@@ -91,19 +85,21 @@ export default function Process({ params }: { params: { id: string } }) {
   const all = useApi('searchProcessInstances', { body: { filter: definitionFilter, ...countOnly } }, { enabled: !!key })
     .data?.page
   const { elementId: _, elementInstanceState: __, ...rest } = instanceFields
-  const counted = showsAllVersions ? matching.slice(0, 20).map((d) => d.processDefinitionKey) : key ? [key] : []
-  const statistics = useStatistics(error ? [] : counted, rest)
-  const durations = useDurations(definitionFilter)
-  const { markers, badges } = useMemo(
-    () => buildHeatmap(show, statistics, durations, model),
-    [show, statistics, durations, model],
+  const counted = showsAllVersions ? matching.map((d) => d.processDefinitionKey) : key ? [key] : []
+  const statisticsQuery = useStatistics(error ? [] : counted, rest)
+  const durationsQuery = useConsoleStatistics(
+    'element-durations',
+    show === 'time' && key && !error ? filter : undefined,
   )
+  const statistics = statisticsQuery.data ?? []
+  const durations = durationsQuery.data ?? []
+  const { markers, badges } = buildHeatmap(show, statistics, durations, model)
 
   const name = definition?.name || id
   const noun = model?.noun ?? 'instance'
   const at = terms.find((t) => t.kind === 'at')?.value
   const select = (version: string) => {
-    const d = versions?.items.find((v) => v.processDefinitionKey === version)
+    const d = versions?.find((v) => v.processDefinitionKey === version)
     setTerms(
       d
         ? [
@@ -133,7 +129,7 @@ export default function Process({ params }: { params: { id: string } }) {
       : []),
   ])
 
-  if (versions && !versions.items.length) {
+  if (versions && !versions.length) {
     return (
       <>
         <main className="error-page">
@@ -152,6 +148,12 @@ export default function Process({ params }: { params: { id: string } }) {
       </>
     )
   }
+  if (!versions)
+    return (
+      <main>
+        <QueryStatus query={versionsQuery} subject="the process" />
+      </main>
+    )
   const inVersionMenu = selectedVersion && !error ? terms.filter((t) => t.kind === 'version') : []
   const shown = terms.filter((t) => !inVersionMenu.includes(t))
   const tools = (
@@ -174,19 +176,20 @@ export default function Process({ params }: { params: { id: string } }) {
             value={showsAllVersions ? '' : (key ?? '')}
             onChange={(e) => select(e.currentTarget.value)}
           >
-            {(versions?.items.length ?? 0) > 1 && (
-              <option value="">All versions{spansTenants && ', all tenants'}</option>
-            )}
-            {versions?.items.map((v) => (
+            {(versions?.length ?? 0) > 1 && <option value="">All versions{spansTenants && ', all tenants'}</option>}
+            {versions?.map((v) => (
               <option key={v.processDefinitionKey} value={v.processDefinitionKey}>
                 Version {v.version}
                 {v.versionTag ? `, ${v.versionTag}` : ''}
                 {spansTenants && `, ${v.tenantId}`}
-                {v.state === 'DELETED' && ', deleted'}
+                {v.state !== 'ACTIVE' && `, ${formatEnum(v.state)}`}
               </option>
             ))}
           </select>
           <div className="sum">
+            {definition?.state === 'DRAINING' && (
+              <span className="pill wait">Draining: deleted when its last instance ends</span>
+            )}
             {running && (
               <span className="state run">
                 <i />
@@ -209,7 +212,7 @@ export default function Process({ params }: { params: { id: string } }) {
           </div>
           <span className="grow" />
           {definition && !showsAllVersions && !deleted && can('deleteResource') && (
-            <button className="btn plain" onClick={() => confirmDeleteVersion(definition, versions!.items, navigate)}>
+            <button className="btn plain" onClick={() => confirmDeleteVersion(definition, versions, navigate)}>
               Delete version
             </button>
           )}
@@ -226,6 +229,7 @@ export default function Process({ params }: { params: { id: string } }) {
         </div>
         <div className="card diagram-panel">
           <div className="canvas">
+            {!model && <ModelStatus definition={key} />}
             {model && (
               <Diagram
                 xml={model.xml}
@@ -254,20 +258,23 @@ export default function Process({ params }: { params: { id: string } }) {
               ))}
             </div>
           </div>
-          <ElementRanking
-            metric={show}
-            statistics={statistics}
-            durations={durations}
-            name={(element) => elementName(model, element)}
-            noun={noun}
-            onSelect={(element) => setTerms([...withoutKinds(terms, 'at'), { kind: 'at', value: element }])}
-          />
+          {!error && (
+            <ElementRanking
+              metric={show}
+              query={show === 'time' ? durationsQuery : statisticsQuery}
+              statistics={statistics}
+              durations={durations}
+              name={(element) => elementName(model, element)}
+              noun={noun}
+              onSelect={(element) => setTerms([...withoutKinds(terms, 'at'), { kind: 'at', value: element }])}
+            />
+          )}
         </div>
         {key && (
           <InstanceList
             filter={filter}
             filterError={error}
-            unfilteredCount={all?.totalItems}
+            unfilteredCount={all?.hasMoreTotalItems ? undefined : all?.totalItems}
             processId={id}
             noun={noun}
             names={model?.names}

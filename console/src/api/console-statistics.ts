@@ -1,0 +1,49 @@
+import { useQuery } from '@tanstack/react-query'
+import { getConsoleJson, type Schemas } from './client'
+import { useTenant } from './tenant'
+
+// IncidentGroup counts the incidents that have the same process, element and error type.
+export interface IncidentGroup {
+  processDefinitionId: string
+  processName: string
+  tenantId: string
+  elementId: string
+  elementName: string
+  errorType: Schemas['IncidentErrorTypeEnum']
+  errorMessage: string // of the oldest incident
+  incidents: number
+  instances: number
+  messages: number // distinct error messages
+  oldestAt: number
+}
+
+export interface ElementDuration {
+  elementId: string
+  completed: number
+  median: number // milliseconds
+}
+
+export interface JobBacklog {
+  jobType: string
+  waiting: number
+  activated: number
+  noRetries: number
+  oldestAt: number
+}
+
+interface Rows {
+  'incident-groups': IncidentGroup
+  'element-durations': ElementDuration
+  'job-backlog': JobBacklog
+}
+
+// useConsoleStatistics aggregates all matches of a filter on the server. It requests nothing without a filter.
+export function useConsoleStatistics<N extends keyof Rows>(name: N, filter: object | undefined) {
+  const isLive = name !== 'element-durations' // which reads the whole history of a process
+  return useQuery<Rows[N][]>({
+    queryKey: [isLive ? 'live' : 'once', name, filter, useTenant()],
+    queryFn: ({ signal }) => getConsoleJson(`/console/statistics/${name}`, signal, { filter }),
+    enabled: !!filter,
+    gcTime: 0,
+  })
+}
