@@ -60,6 +60,11 @@ var resources = []resource{
 	{"authorization", []string{"auth"}, "authorizationKey=KEY ownerType=OWNER-TYPE ownerId=OWNER " +
 		"resourceType=RESOURCE-TYPE resourceId=RESOURCE permissionTypes=PERMISSIONS", ""},
 	{"resource", nil, "resourceKey=KEY resourceId=ID version=VERSION resourceName=FILE tenantId=TENANT", ""},
+	{"wait-state", nil, "elementInstanceKey=KEY processInstanceKey=INSTANCE elementId=ELEMENT details=DETAILS", ""},
+	{"variable-name", nil, "name=NAME", ""},
+	{"own-authorization", nil, "authorizationKey=KEY ownerType=OWNER-TYPE ownerId=OWNER " +
+		"resourceType=RESOURCE-TYPE resourceId=RESOURCE permissionTypes=PERMISSIONS", ""},
+	{"deployed-form", nil, "", "FormByKey"},
 	{"topology", nil, "", ""},
 	{"form", nil, "", ""},
 	{"start-form", nil, "", ""},
@@ -108,6 +113,8 @@ type action struct {
 }
 
 var actions = []action{
+	{"list", "wait-state", "searchElementInstanceWaitStates", nil, nil},
+	{"list", "variable-name", "searchProcessDefinitionVariableNames", nil, nil},
 	{"cancel", "batch-operation", "cancelBatchOperation", nil, nil},
 	{"complete", "user-task", "completeUserTask", nil, nil},
 	{"complete", "job", "completeJob", nil, nil},

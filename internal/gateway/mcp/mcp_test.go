@@ -103,6 +103,7 @@ func (a *testClient) rest(path, contentType, body string) map[string]any {
 	a.t.Helper()
 	r := httptest.NewRequest(http.MethodPost, "http://localhost/v2"+path, strings.NewReader(body))
 	r.Header.Set("Content-Type", contentType)
+	r.SetBasicAuth("ada", "secret") // ignored unless the cluster is protected
 	w := httptest.NewRecorder()
 	a.cluster.Handler().ServeHTTP(w, r)
 	if w.Code >= 300 {

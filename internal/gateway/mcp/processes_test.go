@@ -102,3 +102,24 @@ func TestClusterToolsAreAuditedAndLimited(t *testing.T) {
 		a.mustFail("searchProcessInstances", map[string]any{"limit": limit}, "from 0 to 100")
 	}
 }
+
+func TestProcessToolsRequirePermissions(t *testing.T) {
+	admin := open(t, tutti.Options{Protected: true}, "ada").processes("ada")
+	admin.deploy("tool.bpmn")
+	admin.rest("/users", "application/json", `{"username":"bo","password":"secret"}`)
+	grant := func(permission string) {
+		admin.rest("/authorizations", "application/json", `{"ownerType":"USER","ownerId":"bo",`+
+			`"resourceType":"PROCESS_DEFINITION","resourceId":"refund","permissionTypes":["`+permission+`"]}`)
+	}
+	name, bo := admin.lastTool(4).Name, admin.processes("bo")
+	bo.lastTool(3)
+	bo.mustFail(name, nil, "not available")
+	grant("READ_PROCESS_INSTANCE")
+	bo.mustFail(name, nil, "FORBIDDEN")
+	admin.only("/audit-logs", `{"actorId":"bo","result":"FAIL","inboundChannelToolName":"refund"}`)
+	grant("UPDATE_PROCESS_INSTANCE")
+	bo.mustFail(name, nil, "FORBIDDEN")
+	grant("CREATE_PROCESS_INSTANCE")
+	bo.must(name, nil)
+	admin.only("/audit-logs", `{"actorId":"bo","result":"SUCCESS","inboundChannelToolName":"refund"}`)
+}

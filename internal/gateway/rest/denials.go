@@ -12,6 +12,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine/audit"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
 // Limits on audited denials, each of which causes a disk write.
@@ -53,6 +54,9 @@ var lastPathParamPattern = regexp.MustCompile(`.*\{(\w+)\}`)
 
 // auditDenial records in the audit log that the gateway denied an operation. The engine audits its own denials.
 func (a *API) auditDenial(op *contract.Operation, r *http.Request, principal identity.Principal) {
+	if local.ToolCallFrom(r.Context()).StartDefinition != 0 { // a process tool is audited as a creation
+		op = contract.ByID("createProcessInstance")
+	}
 	if principal.ID == "" || !audit.IsAudited(op.ID) {
 		return
 	}

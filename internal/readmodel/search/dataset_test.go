@@ -290,6 +290,8 @@ func (w *dataset) addElementChildren(e record.ElementInstance) {
 	if w.rand.IntN(3) == 0 {
 		key := w.key()
 		w.audits = append(w.audits, record.Audit{
+			ChannelType:     pick(w, "", "MCP"),
+			ToolName:        w.word(),
 			Key:             key,
 			Operation:       pick(w, "ASSIGN", "UPDATE", "COMPLETE"),
 			EntityType:      "USER_TASK",
@@ -318,6 +320,8 @@ func (w *dataset) addElementChildren(e record.ElementInstance) {
 	}
 	if w.rand.IntN(3) == 0 {
 		s := record.MessageSubscription{
+			ToolName:        w.word(),
+			ConnectorType:   w.word(),
 			Key:             w.key(),
 			BusinessID:      w.word(),
 			DefinitionKey:   e.DefinitionKey,

@@ -67,6 +67,31 @@ func BenchmarkMillionDistributions(b *testing.B) {
 	}
 }
 
+// BenchmarkMillionDerived measures the searches that are not served by a single entity.
+func BenchmarkMillionDerived(b *testing.B) {
+	v := millionReader(b, time.Minute).For(FullAccess())
+	for name, q := range map[string]Query{
+		"unfiltered":             {},
+		"by root":                {Conditions: []Condition{where("rootProcessInstanceKey", Eq, templateKey(1, 0))}},
+		"by type":                {Conditions: []Condition{where("waitStateType", Eq, "USER_TASK")}},
+		"by absent element type": {Conditions: []Condition{where("elementType", Eq, "SEND_TASK")}},
+		"sorted by element":      {Sort: []SortField{{Field: "elementId"}}},
+	} {
+		b.Run("wait states "+name, func(b *testing.B) {
+			measure(b, 3, func() (int64, error) {
+				res, err := v.WaitStates(b.Context(), q)
+				return res.Total, err
+			})
+		})
+	}
+	b.Run("variable names", func(b *testing.B) {
+		measure(b, 3, func() (int64, error) {
+			res, err := v.VariableNames(b.Context(), firstKey+1, Query{})
+			return res.Total, err
+		})
+	})
+}
+
 // BenchmarkMillionFields filters and sorts by every field of every entity. The fields come from the column lists, so
 // a new column is measured automatically. A search that is reported as stopped has used more than fieldBudget.
 func BenchmarkMillionFields(b *testing.B) {

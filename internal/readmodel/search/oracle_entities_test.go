@@ -196,7 +196,21 @@ func (w *dataset) incidentRows() *oracle[record.Incident] {
 
 func (w *dataset) messageSubscriptions() *oracle[record.MessageSubscription] {
 	type T = record.MessageSubscription
+	definitions := map[int64]record.ProcessDefinition{}
+	for _, d := range w.processDefinitions().rows {
+		definitions[d.Key] = d
+	}
 	return &oracle[T]{rows: w.subscriptions, key: func(r *T) int64 { return r.Key }, values: values[T]{
+		"messageSubscriptionType": func(r *T) any {
+			if r.ProcessInstance == 0 {
+				return "START_EVENT"
+			}
+			return "PROCESS_EVENT"
+		},
+		"processDefinitionName":    func(r *T) any { return definitions[r.DefinitionKey].Name },
+		"processDefinitionVersion": func(r *T) any { return int64(definitions[r.DefinitionKey].Version) },
+		"toolName":                 func(r *T) any { return r.ToolName },
+		"inboundConnectorType":     func(r *T) any { return r.ConnectorType },
 		"messageSubscriptionKey":   func(r *T) any { return r.Key },
 		"processDefinitionKey":     func(r *T) any { return r.DefinitionKey },
 		"processDefinitionId":      func(r *T) any { return r.DefinitionID },
@@ -285,6 +299,8 @@ func (w *dataset) decisionInstances() *oracle[record.DecisionInstance] {
 func (w *dataset) auditRows() *oracle[record.Audit] {
 	type T = record.Audit
 	return &oracle[T]{rows: w.audits, key: func(r *T) int64 { return r.Key }, values: values[T]{
+		"inboundChannelType":      func(r *T) any { return r.ChannelType },
+		"inboundChannelToolName":  func(r *T) any { return r.ToolName },
 		"auditLogKey":             func(r *T) any { return r.Key },
 		"operationType":           func(r *T) any { return r.Operation },
 		"entityType":              func(r *T) any { return r.EntityType },

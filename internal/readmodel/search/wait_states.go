@@ -88,7 +88,7 @@ func (v *View) WaitStates(ctx context.Context, q Query) (Result[record.WaitState
 	var items []record.WaitState
 	var positions []cursor
 	var total int64
-	err = v.inTransaction(ctx, jobWaits.queryClass(q), "searching wait states", func(s *snapshot) error {
+	err = v.inTransaction(ctx, waitQueryClass(q), "searching wait states", func(s *snapshot) error {
 		err := s.firstRow(p.total.sql, p.total.args, func(scan func(...any) error) error { return scan(&total) })
 		if err != nil || q.Page.CountOnly || total == 0 {
 			return err
@@ -99,6 +99,14 @@ func (v *View) WaitStates(ctx context.Context, q Query) (Result[record.WaitState
 		return err
 	})
 	return resultAt(&p.pager, items, positions, total), err
+}
+
+// waitQueryClass counts a search as a scan if it may have to read all wait states.
+func waitQueryClass(q Query) projection.QueryClass {
+	if !isNarrow(q.Conditions) && len(q.Conditions)+len(q.Sort) > 0 {
+		return projection.Scan
+	}
+	return jobWaits.queryClass(q)
 }
 
 // readWaitStates returns the wait states at the positions.
