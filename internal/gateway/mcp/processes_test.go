@@ -20,7 +20,8 @@ func (a *testClient) processes(username string) *testClient {
 	server := httptest.NewServer(gateway.NewProcessesHandler(a.cluster.Handler(), "test"))
 	a.t.Cleanup(server.Close)
 	session, err := mcp.NewClient(&mcp.Implementation{Name: "assistant"}, nil).Connect(a.t.Context(),
-		&mcp.StreamableClientTransport{Endpoint: server.URL, HTTPClient: &http.Client{Transport: basicAuthTransport{username}}}, nil)
+		&mcp.StreamableClientTransport{Endpoint: server.URL,
+			HTTPClient: &http.Client{Transport: basicAuthTransport{username}}}, nil)
 	if err != nil {
 		a.t.Fatal(err)
 	}

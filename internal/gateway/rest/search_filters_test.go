@@ -35,17 +35,20 @@ func TestOrOperatorsAndEnumCase(t *testing.T) {
 	} {
 		expand := strings.NewReplacer("ID", field).Replace
 		for id, name := range map[string]string{"xa": "in", "xb1": "in", "xb2": "out", "xc": "in"} {
-			more := map[string]string{"/users": `,"password":"x"`, "/mapping-rules": `,"claimName":"c","claimValue":"` + id + `"`}
+			more := map[string]string{"/users": `,"password":"x"`,
+				"/mapping-rules": `,"claimName":"c","claimValue":"` + id + `"`}
 			s.must("POST", path, expand(`{"ID":"`+id+`","name":"`+name+id+`"`+more[path]+`}`))
 		}
-		s.expectItems(path+"/search", expand(`{"filter":{"name":{"$like":"in*"},"$or":[{"ID":"xa"},{"ID":{"$like":"xb*"}}]}}`),
+		s.expectItems(path+"/search",
+			expand(`{"filter":{"name":{"$like":"in*"},"$or":[{"ID":"xa"},{"ID":{"$like":"xb*"}}]}}`),
 			expand(`[{"ID":"xa"},{"ID":"xb1"}]`))
 	}
 	s.expectItems("/user-tasks/search", `{"sort":[{"field":"creationDate","order":"desc"}],
 		"filter":{"processDefinitionId":{"$like":"pl*"},"$or":[{"state":"created"},{"state":{"$in":["Failed"]}}]}}`,
 		`[{"userTaskKey":"`+keys["plain-task"]+`","state":"CREATED"}]`)
 	s.expectItems("/element-instances/search", `{"sort":[{"field":"state","order":"desc"}],"page":{},
-		"filter":{"processDefinitionId":"plain","elementId":{"$in":["task"]},"$or":[{"state":"active"},{"state":"terminated"}]}}`,
+		"filter":{"processDefinitionId":"plain","elementId":{"$in":["task"]},
+		"$or":[{"state":"active"},{"state":"terminated"}]}}`,
 		`[{"state":"TERMINATED"},{"state":"ACTIVE"}]`)
 	s.runScript(`POST /user-tasks/search {"filter":{"state":"open"}} -> 400 CREATED
 		POST /jobs/statistics/by-types {"filter":` + allTimeFilter + `,"page":{"limit":1}} -> 200`)
