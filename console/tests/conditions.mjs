@@ -4,6 +4,9 @@ export const password = 'long-enough-1'
 // withLogin holds the server settings for tests that log in. s.call and s.post then act as the administrator.
 export const withLogin = ['--auth', 'on', '--admin', `admin:${password}`]
 
+// isAsset keeps a pattern such as /statistics/ from blocking a script with that word in its name.
+const isAsset = (route) => route.request().url().includes('/assets/')
+
 export function addConditionHelpers(s) {
   // createUser creates a user with roles, and with permissions by resource type on all resources.
   s.createUser = async (username, { roles = [], permissions = {} } = {}) => {
@@ -38,7 +41,7 @@ export function addConditionHelpers(s) {
   s.holdResponses = async (url) => {
     let release
     const released = new Promise((resolve) => (release = resolve))
-    await s.page.route(url, (route) => released.then(() => route.fallback()))
+    await s.page.route(url, (route) => (isAsset(route) ? route.fallback() : released.then(() => route.fallback())))
     return release
   }
 
@@ -47,7 +50,7 @@ export function addConditionHelpers(s) {
     s.allowStatus(status)
     let isFailing = true
     await s.page.route(url, (route) =>
-      isFailing ? route.fulfill({ status, json: { status, detail } }) : route.fallback(),
+      isFailing && !isAsset(route) ? route.fulfill({ status, json: { status, detail } }) : route.fallback(),
     )
     return () => {
       isFailing = false

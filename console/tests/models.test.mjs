@@ -222,6 +222,8 @@ test('redirects Operate and Tasklist URLs', async () => {
   for (const [from, to] of [
     [`/operate/processes/${instance.processInstanceKey}`, `/instances/${instance.processInstanceKey}`],
     ['/operate/processes?process=order&version=1&incidents=true', '/processes/order?version=1&state=incident'],
+    ['/operate/processes?active=true&incidents=true', '/instances?state=active&state=incident'],
+    ['/identity/users', '/admin/users'],
     ['/tasklist', '/tasks'],
     ['/operate', '/'],
   ]) {

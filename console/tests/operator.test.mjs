@@ -131,8 +131,9 @@ test('shows the backlog, workers and errors of a job type', async () => {
   await s.open('/workers?type=CHAR')
   await button('charge').click()
   const cells = await region('Job types').getByRole('cell').allTextContents()
-  assert.deepEqual([...cells.slice(1, 4), ...cells.slice(5)], ['5', '3', '99', '0', '107', '1'])
+  assert.deepEqual([...cells.slice(1, 3), ...cells.slice(4)], ['8', '99', '0', '107', '1'])
   await see('worker-1')
+  await see(/^1 worker$/)
   await openTab('Errors')
   await see('Gateway timeout: request')
   await openTab('Unfinished jobs')
@@ -254,6 +255,71 @@ test('suspends and resumes exactly the instances that match a filter', async () 
     await runBatch(url, `${verb} 101 instances`)
     assert.equal((await suspended()).length, count)
   }
+})
+
+test('the confirmation of a cancellation counts only root instances', async () => {
+  await s.open('/instances?process=outer&process=middle')
+  await field('Select all loaded rows').click()
+  await see('2 selected')
+  await button('Cancel', true).click()
+  await runBatch(/cancellation/, 'Cancel 1 instance')
+  assert.equal((await search('process-instances', { processDefinitionId: 'middle' }))[0].state, 'TERMINATED')
+})
+
+test('shows wait states, and a deleted version as draining', async () => {
+  const key = await start('review')
+  await s.open(`/instances/${key}`)
+  await openTab('Wait states')
+  await see('Waits for a user')
+  await s.post(`/resources/${(await taskOf(key)).processDefinitionKey}/deletion`)
+  await s.open('/processes/review')
+  await see('Draining: deleted when its last instance ends')
+})
+
+test('shows the history of an agent and follows its updates', async () => {
+  await s.deploy(
+    model(
+      'agent',
+      activity('serviceTask', '<z:taskDefinition type="agent"/><z:agentDefinition agentType="external"/>'),
+    ),
+  )
+  const key = await start('agent')
+  const [{ elementInstanceKey, jobKey, jobLeaseToken }] = await activate('agent', { withLease: true })
+  const text = (text) => [{ contentType: 'TEXT', text }]
+  const report = (role, fields) => ({
+    elementInstanceKey,
+    jobKey,
+    jobLeaseToken,
+    history: [
+      { historyItemId: role, role, loopIteration: 1, producedAt: new Date().toISOString(), content: [], ...fields },
+    ],
+  })
+  const { agentInstanceKey } = await s.post(
+    '/agent-instances',
+    report('CONFIGURATION', { model: 'small', provider: 'local', systemPrompt: text('Be brief.') }),
+  )
+  await s.open(`/instances/${key}`)
+  await openTab('Wait states')
+  await see('Waits for a worker to complete agent')
+  await openTab('Agents')
+  await button('Show history').click()
+  await see('Be brief.')
+  const toolCalls = [{ toolCallId: 'c1', toolName: 'findOrder', elementId: null, arguments: { id: 7 } }]
+  await s.call(
+    'PATCH',
+    `/agent-instances/${agentInstanceKey}`,
+    report('ASSISTANT', { content: text('Looking it up.'), toolCalls }),
+  )
+  await see('Looking it up.')
+  await see('findOrder({"id":7})')
+  await see('1 model call, 1 tool call')
+})
+
+test('the command palette offers migration', async () => {
+  await s.open('/')
+  await button('Search or run a command').click()
+  await s.page.getByRole('combobox', { name: 'Search' }).fill('migrate')
+  await s.page.getByRole('option', { name: 'Migrate instances' }).waitFor()
 })
 
 test('the timeline collapses on a small screen', async () => {

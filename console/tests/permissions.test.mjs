@@ -117,7 +117,9 @@ test('a read-only user sees no write actions', async () => {
     await s.waitIdle()
     const offered = await s.page
       .getByRole('main')
-      .getByRole('button', { name: /^(Retry|Skip|Modify|Cancel|Delete|Deploy|Start|Add)/ })
+      .getByRole('button', {
+        name: /^(Retry|Skip|Modify|Cancel|Delete|Deploy|Start|Suspend|Resume|Add(?! conditions))/,
+      })
       .allTextContents()
     assert.deepEqual(offered, [], path)
   }

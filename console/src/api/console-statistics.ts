@@ -25,8 +25,7 @@ export interface ElementDuration {
 
 export interface JobBacklog {
   jobType: string
-  waiting: number
-  activated: number
+  open: number // waiting, or held by a worker
   noRetries: number
   oldestAt: number
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { callApi, type Schemas } from '../api/client'
-import { forBatchOperation, withState } from '../api/instance-filter'
+import { forBatchOperation, intersect, withState } from '../api/instance-filter'
 import type { InstanceSelection } from '../api/instances'
 import { countMatches } from '../api/list'
 import type { Model } from '../api/process-model'
@@ -80,6 +80,9 @@ const filterActions = [
   },
 ] as const
 
+// rootsOf narrows a filter to the instances that a batch cancellation selects.
+const rootsOf = (filter: Filter) => intersect(filter, { parentProcessInstanceKey: { $exists: false } })
+
 function FilterActionButton({
   action,
   filter,
@@ -90,7 +93,7 @@ function FilterActionButton({
   const confirm = () =>
     confirmAction({
       noun,
-      count: () => countMatches('searchProcessInstances', narrowed!),
+      count: () => countMatches('searchProcessInstances', action.verb === 'Cancel' ? rootsOf(narrowed!) : narrowed!),
       describe: (target) => ({
         action: `${action.verb} ${target}`,
         effect: action.effect,

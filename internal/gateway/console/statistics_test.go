@@ -59,7 +59,7 @@ func TestStatisticsCoverTheMatchesThatTheCallerMayRead(t *testing.T) {
 		ErrorType: "JOB_NO_RETRIES", Incidents: 2, Instances: 2, Messages: 2, OldestAt: start + 1000,
 		ErrorMessage: "request 0"})
 	expectStatistics(h, "job-backlog", `{}`,
-		search.JobBacklog{Type: "charge", Waiting: 2, Activated: 1, NoRetries: 2, OldestAt: start})
+		search.JobBacklog{Type: "charge", Open: 3, NoRetries: 2, OldestAt: start})
 
 	pin(48 * 3_600_000)
 	var week struct{ Processes []struct{ Started []int64 } }

@@ -64,7 +64,7 @@ func (a *API) computeStatistics(ctx context.Context, view *search.View, name str
 	case "/job-backlog":
 		var q contract.JobSearchQuery
 		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(view.JobBacklogs(ctx, search.FromRequest(&q), a.cluster.Now()))
+			return marshalRows(view.JobBacklogs(ctx, search.FromRequest(&q)))
 		}
 	default:
 		return nil, problemf(http.StatusNotFound, TitleNotFound,

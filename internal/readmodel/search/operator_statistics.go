@@ -73,23 +73,20 @@ func (v *View) ElementDurations(ctx context.Context, q Query) (durations []Eleme
 // JobBacklog counts the unfinished jobs of one type.
 type JobBacklog struct {
 	Type      string `json:"jobType"`
-	Waiting   int64  `json:"waiting"`
-	Activated int64  `json:"activated"`
+	Open      int64  `json:"open"` // waiting or activated; the read model does not record activation
 	NoRetries int64  `json:"noRetries"`
 	OldestAt  int64  `json:"oldestAt"` // creation of the oldest unfinished job in Unix milliseconds
 }
 
-// JobBacklogs counts the matching unfinished jobs by type, most waiting jobs first. A job counts as activated if its
-// deadline is after now, in Unix milliseconds.
-func (v *View) JobBacklogs(ctx context.Context, q Query, now int64) (backlogs []JobBacklog, err error) {
+// JobBacklogs counts the matching unfinished jobs by type, most open jobs first.
+func (v *View) JobBacklogs(ctx context.Context, q Query) (backlogs []JobBacklog, err error) {
 	q.Conditions = append(slices.Clip(q.Conditions), Condition{Field: "endTime", Op: Exists, Values: []any{false}},
 		Condition{Field: "state", Op: Neq, Values: []any{"ERROR_THROWN"}})
-	columns := fmt.Sprintf(`SELECT (SELECT value FROM text WHERE id = t.type),
-		sum(t.retries > 0 AND ifnull(t.deadline,0) <= %d), sum(t.retries > 0 AND ifnull(t.deadline,0) > %[1]d),
-		sum(t.retries <= 0), min(t.created_at) FROM job t`, now)
+	const columns = `SELECT (SELECT value FROM text WHERE id = t.type), sum(t.retries > 0), sum(t.retries <= 0),
+		min(t.created_at) FROM job t`
 	err = aggregate(ctx, v, jobs, q, columns, " GROUP BY t.type ORDER BY 2 DESC, 1", func(scan func(...any) error) error {
 		var b JobBacklog
-		err := scan(&b.Type, &b.Waiting, &b.Activated, &b.NoRetries, &b.OldestAt)
+		err := scan(&b.Type, &b.Open, &b.NoRetries, &b.OldestAt)
 		backlogs = append(backlogs, b)
 		return err
 	})

@@ -40,7 +40,6 @@ export const JobEntries = ({ filter, name }: DetailScope) => (
       details: (
         <>
           {name(j.elementId ?? '')}, {plural(j.retries, 'retry', 'retries')} left
-          {j.state === 'CREATED' && j.deadline && `, activated until ${formatDateTime(j.deadline)}`}
           {j.errorMessage && `: ${j.errorMessage}`}
         </>
       ),

@@ -11,6 +11,7 @@ import { can } from '../../api/server-info'
 import { tenantQuery, useTenant } from '../../api/tenant'
 import { type FilterState, useFilter } from '../../api/use-filter'
 import { useVersionsOf } from '../../api/versions'
+import { StateLabel } from '../../components/cells'
 import { Diagram, ModelStatus } from '../../components/diagram'
 import { FilterBox } from '../../components/filter-box'
 import { InstanceList } from '../../components/instance-list'
@@ -21,7 +22,7 @@ import { SavedFilters } from '../../components/saved-filters'
 import { StartDialog } from '../../components/start-dialog'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { findTimeRange, type Term, termValues, timeRangeTerm, withoutKinds } from '../../lib/filter-terms'
-import { formatCount, formatEnum, plural } from '../../lib/format'
+import { formatCount, formatEnum, formatTotal, plural } from '../../lib/format'
 import { usePageTitle } from '../../lib/page-title'
 import { useUrlState } from '../../lib/url-state'
 import { confirmDeleteVersion } from './delete-version'
@@ -80,6 +81,11 @@ export default function Process({ params }: { params: { id: string } }) {
   const ended = useApi(
     'searchProcessInstances',
     { body: { filter: { ...definitionFilter, state: { $in: ['COMPLETED', 'TERMINATED'] } }, ...countOnly } },
+    { enabled: !!key },
+  ).data?.page
+  const suspended = useApi(
+    'searchProcessInstances',
+    { body: { filter: { ...definitionFilter, state: 'SUSPENDED' }, ...countOnly } },
     { enabled: !!key },
   ).data?.page
   const all = useApi('searchProcessInstances', { body: { filter: definitionFilter, ...countOnly } }, { enabled: !!key })
@@ -196,6 +202,7 @@ export default function Process({ params }: { params: { id: string } }) {
                 {formatCount(incidentCount + sum(running.map((v) => v.activeInstancesWithoutIncidentCount)))} active
               </span>
             )}
+            {!!suspended?.totalItems && <StateLabel status={['wait', `${formatTotal(suspended)} of them suspended`]} />}
             {incidentCount > 0 && (
               <span className="state error">
                 <i />

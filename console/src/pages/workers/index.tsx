@@ -51,8 +51,7 @@ export default function Workers() {
   for (const a of activity.data ?? []) {
     types.set(a.jobType, {
       jobType: a.jobType,
-      waiting: 0,
-      activated: 0,
+      open: 0,
       noRetries: 0,
       oldestAt: 0,
       ...types.get(a.jobType),
@@ -95,8 +94,7 @@ export default function Workers() {
                   </button>
                 ),
               },
-              { header: 'Waiting', className: 'num', cell: (t) => formatCount(t.waiting) },
-              { header: 'Activated', className: 'num', cell: (t) => formatCount(t.activated) },
+              { header: 'Open', className: 'num', cell: (t) => formatCount(t.open) },
               { header: 'No retries', className: 'num', cell: (t) => <FailureCount count={t.noRetries} /> },
               {
                 header: 'Oldest',

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { elementInstanceUrl } from '../../api/instances'
-import { useList } from '../../api/list'
+import { completeList, useAll, useList } from '../../api/list'
 import { can } from '../../api/server-info'
 import { FailureCount, Timestamp } from '../../components/cells'
 import { DataList } from '../../components/data-list'
@@ -31,23 +31,28 @@ export function JobTypeDetails({ filter }: Props) {
   )
 }
 
-const WorkerList = ({ filter }: Props) => (
-  <DataList
-    label="Workers"
-    noun="worker"
-    className=""
-    list={useList('getJobWorkerStatistics', { filter })}
-    rowKey={(w) => w.worker}
-    empty="No worker completed or failed a job in this period."
-    columns={[
-      { header: 'Worker', className: 'truncate', cell: (w) => <b>{w.worker || 'unnamed'}</b> },
-      { header: 'Completed', className: 'num', cell: (w) => formatCount(w.completed.count) },
-      { header: 'Last completion', cell: (w) => <Timestamp time={w.completed.lastUpdatedAt} /> },
-      { header: 'Failed', className: 'num', cell: (w) => <FailureCount count={w.failed.count} /> },
-      { header: 'Last failure', cell: (w) => <Timestamp time={w.failed.lastUpdatedAt} /> },
-    ]}
-  />
-)
+function WorkerList({ filter }: Props) {
+  const query = useAll('getJobWorkerStatistics', { filter })
+  // The statistics count created jobs under an empty worker name.
+  const workers = query.data?.filter((w) => w.completed.count + w.failed.count > 0)
+  return (
+    <DataList
+      label="Workers"
+      noun="worker"
+      className=""
+      list={completeList(query, workers)}
+      rowKey={(w) => w.worker}
+      empty="No worker completed or failed a job in this period."
+      columns={[
+        { header: 'Worker', className: 'truncate', cell: (w) => <b>{w.worker || 'unnamed'}</b> },
+        { header: 'Completed', className: 'num', cell: (w) => formatCount(w.completed.count) },
+        { header: 'Last completion', cell: (w) => <Timestamp time={w.completed.lastUpdatedAt} /> },
+        { header: 'Failed', className: 'num', cell: (w) => <FailureCount count={w.failed.count} /> },
+        { header: 'Last failure', cell: (w) => <Timestamp time={w.failed.lastUpdatedAt} /> },
+      ]}
+    />
+  )
+}
 
 const ErrorList = ({ filter }: Props) => (
   <DataList
@@ -92,7 +97,7 @@ function JobList({ filter }: Props) {
         },
         { header: 'Process', sort: 'processDefinitionId', className: 'truncate', cell: (j) => j.processDefinitionId },
         { header: 'State', sort: 'state', cell: (j) => formatEnum(j.state) },
-        { header: 'Worker', sort: 'worker', className: 'truncate', cell: (j) => j.worker },
+        { header: 'Last worker', sort: 'worker', className: 'truncate', cell: (j) => j.worker },
         { header: 'Retries', sort: 'retries', className: 'num', cell: (j) => j.retries },
         { header: 'Created', sort: 'creationTime', cell: (j) => <Timestamp time={j.creationTime} /> },
       ]}
