@@ -199,7 +199,7 @@ console-fresh: console/node_modules ## Check that the committed console matches 
 	$(GO) run ./internal/gateway/console/pack -check console/dist internal/gateway/console/console.zip
 
 .PHONY: test-console
-test-console: build console/node_modules ## Lint the console and run its unit and browser tests (needs Node, Chromium)
+test-console: build console/node_modules ## Lint the console and run its unit and browser tests (needs Node, Chromium, nginx)
 	cd console && npm run lint && npm run test:unit && npm test
 
 .PHONY: pictures

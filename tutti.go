@@ -22,6 +22,7 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster/maintenance"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
+	"github.com/tutti-io/tutti/internal/gateway/basepath"
 	"github.com/tutti-io/tutti/internal/gateway/console"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
@@ -51,6 +52,11 @@ type Options struct {
 	// TrustedProxies lists the reverse proxies whose X-Forwarded-For header determines the client address for logging and
 	// login rate limits. By default no proxy is trusted.
 	TrustedProxies []netip.Prefix
+	// ContextPath, such as "/tutti", makes the handler serve everything below that path as well as at the root. A trusted
+	// or loopback proxy that removes a prefix names it in the header X-Forwarded-Prefix instead.
+	ContextPath string
+	// CORSOrigins lists the origins, such as "https://app.example.com", whose web pages may call the API.
+	CORSOrigins []string
 
 	// RebuildSearch forces a rebuild of the read model from the engine state. If the existing read model is unusable, the
 	// history of finished instances is lost. A missing or outdated read model is rebuilt even without this option.
@@ -176,6 +182,10 @@ func Open(o Options) (*Cluster, error) {
 		return nil, errors.New("a node of a multi-node cluster requires a data directory")
 	}
 	c := &Cluster{options: o, idPattern: idPattern}
+	contextPath, err := basepath.Parse(o.ContextPath)
+	if err := errors.Join(err, rest.CheckOrigins(o.CORSOrigins)); err != nil {
+		return nil, err
+	}
 	if o.OIDC != nil {
 		if c.provider, err = oidc.New(*o.OIDC); err != nil {
 			return nil, err
@@ -202,8 +212,9 @@ func Open(o Options) (*Cluster, error) {
 	}
 	c.latest.Store(g)
 	c.serving.Store(g)
-	c.handler = rest.TrustProxies(o.TrustedProxies,
-		rest.StripPhysicalTenant(rest.Protect(o.Hosts, http.HandlerFunc(c.serveHTTP))))
+	c.handler = rest.StripPhysicalTenant(rest.Protect(o.Hosts, http.HandlerFunc(c.serveHTTP)))
+	c.handler = rest.TrustProxies(o.TrustedProxies, rest.AllowOrigins(o.CORSOrigins, c.handler))
+	c.handler = basepath.Handler(contextPath, o.TrustedProxies, c.handler)
 	return c, nil
 }
 

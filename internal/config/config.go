@@ -31,8 +31,10 @@ type Config struct {
 	GRPC           string         // host:port of the gRPC API, or Off; the host Auto means the host of Listen
 	MCP            bool           // serve the MCP endpoint
 	AllowedHosts   []string       // additional accepted Host headers; "*" accepts any
-	TrustedProxies []netip.Prefix // proxies whose X-Forwarded-For header is trusted
-	Partitions     int            // 1 to 1024; fixed when the data directory is created
+	TrustedProxies []netip.Prefix // proxies whose X-Forwarded-For and X-Forwarded-Prefix headers are trusted
+	ContextPath    string         // "" or a path prefix such as "/tutti"
+	CORSOrigins    []string
+	Partitions     int // 1 to 1024; fixed when the data directory is created
 
 	Peers           []string      // host:port of all nodes; empty for a single node
 	Node            string        // this node's address or index in Peers; empty to detect it

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"regexp"
 	"slices"
 	"sort"
 	"strings"
@@ -27,7 +28,7 @@ func envKeys(env map[string]string) []key {
 	var keys []key
 	for name, value := range env {
 		normalized := normalizeEnv(name)
-		if lookupSetter(normalized) == nil && !hasEnvPrefix(name) {
+		if lookupSetter(normalized) == nil && !hasEnvPrefix(name) || isServiceLink(name, env) {
 			continue
 		}
 		if value == "" {
@@ -55,4 +56,15 @@ func hasEnvPrefix(name string) bool {
 		}
 	}
 	return false
+}
+
+// serviceLink matches the variables that Kubernetes sets for each service in the namespace, and captures its name.
+var serviceLink = regexp.MustCompile(
+	`^(.+?)_(?:SERVICE_HOST|SERVICE_PORT(?:_.+)?|PORT(?:_\d+_(?:TCP|UDP|SCTP)(?:_PROTO|_PORT|_ADDR)?)?)$`)
+
+// isServiceLink reports whether Kubernetes set a variable, such as TUTTI_PORT=tcp://10.0.0.1:8080.
+func isServiceLink(name string, env map[string]string) bool {
+	match := serviceLink.FindStringSubmatch(name)
+	return match != nil && (strings.Contains(env[match[1]+"_PORT"], "://") ||
+		strings.Contains(env[name], "://")) // the service's own name can end in "-service"
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/tutti-io/tutti/internal/gateway/basepath"
 )
 
 // setting defines one configuration option.
@@ -63,8 +65,24 @@ var serverSettings = []setting{
 	},
 	{
 		name: "trusted-proxies", flag: "trusted-proxies",
-		usage: "comma-separated addresses and networks of proxies whose X-Forwarded-For header is trusted",
+		usage: "comma-separated addresses and networks of proxies whose X-Forwarded-For and -Prefix headers are trusted",
 		set:   networkListSetter(func(c *Config) *[]netip.Prefix { return &c.TrustedProxies }),
+	},
+	{
+		name: "context-path", flag: "context-path", aliases: []string{"server.servlet.context-path"},
+		usage: "path prefix of the console and the REST API, such as /tutti",
+		set: func(c *Config, value string) (err error) {
+			c.ContextPath, err = basepath.Parse(value)
+			return err
+		},
+	},
+	{
+		name: "cors-origins", flag: "cors-origins",
+		usage: "comma-separated origins whose web pages may call the API, such as https://app.example.com",
+		set: func(c *Config, value string) error {
+			c.CORSOrigins = slices.Collect(strings.FieldsSeq(strings.ReplaceAll(value, ",", " ")))
+			return nil
+		},
 	},
 	{
 		name: "partitions", flag: "partitions", defaultValue: "1",

@@ -11,6 +11,8 @@ import (
 type OIDC struct {
 	Issuer                                string
 	JWKSetURL, AuthorizationURL, TokenURL string // optional; discovered by default
+	EndSessionURL, UserInfoURL            string // optional; discovered by default
+	SkipLogout, SkipUserInfo              bool
 	ClientID, ClientSecret                string
 	RedirectURL                           string
 	Scope, Audiences                      []string
@@ -104,6 +106,14 @@ var securitySettings = []setting{
 		func(o *OIDC) *string { return &o.AuthorizationURL }),
 	oidcSetting("token-uri", "token-uri", "token endpoint; discovered by default",
 		func(o *OIDC) *string { return &o.TokenURL }),
+	oidcSetting("end-session-endpoint-uri", "end-session-endpoint-uri", "logout endpoint; discovered by default",
+		func(o *OIDC) *string { return &o.EndSessionURL }),
+	oidcSetting("user-info-uri", "user-info-uri", "UserInfo endpoint; discovered by default",
+		func(o *OIDC) *string { return &o.UserInfoURL }),
+	oidcFeature("idp-logout-enabled", "log users out at the identity provider too",
+		func(o *OIDC) *bool { return &o.SkipLogout }),
+	oidcFeature("user-info-enabled", "add the claims of the UserInfo endpoint at a browser login",
+		func(o *OIDC) *bool { return &o.SkipUserInfo }),
 	{
 		name: "oidc.clock-skew", defaultValue: "60s", aliases: []string{"camunda.security.authentication.oidc.clock-skew"},
 		usage: "allowed clock skew when validating tokens",
@@ -230,4 +240,18 @@ func setAdmin(c *Config, value string) error {
 	}
 	c.Admin = value
 	return nil
+}
+
+// oidcFeature returns an OIDC setting that is true by default. skip returns the field that holds its negation.
+func oidcFeature(name, usage string, skip func(*OIDC) *bool) setting {
+	return setting{
+		name: "oidc." + name, defaultValue: "true", usage: usage,
+		aliases: []string{"camunda.security.authentication.oidc." + name},
+		set: func(c *Config, value string) error {
+			var enabled bool
+			err := boolSetter(func(*Config) *bool { return &enabled })(c, value)
+			*skip(&c.OIDC) = !enabled
+			return err
+		},
+	}
 }

@@ -27,3 +27,7 @@ groups:
       - alert: TuttiHasNoNewBackup
         expr: time() - tutti_last_backup_timestamp_seconds > 2 * 86400
         annotations: {summary: "The newest backup is older than two days."}
+      - alert: TuttiOpenIncidents
+        expr: max by (job) (tutti_process_instances{state="incident"}) > 0
+        for: 15m
+        annotations: {summary: "{{ $value }} process instances have incidents. The console groups them by cause."}

@@ -9,7 +9,7 @@ import (
 // layers lists the packages from the bottom up. A package may import only packages of lower layers. An unlisted
 // subdirectory belongs to its closest listed parent.
 var layers = [][]string{
-	{"internal/service", "internal/watermark"},
+	{"internal/gateway/basepath", "internal/service", "internal/watermark"},
 	{"api", "docs", "internal/storage/disk", "internal/readmodel/sqlite", "internal/jsontext", "internal/xmlread"},
 	{"internal/diagnostic"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog",
@@ -44,7 +44,7 @@ var allowedImports = map[string][]string{
 	"client":                      {},
 	"client/clientotel":           {"client"},
 	"internal/cli/catalog":        {},
-	"internal/config":             {},
+	"internal/config":             {"internal/gateway/basepath"},
 	"internal/connector":          {"client", "bpmn", "feel", "internal/auth/oidc"},
 	"internal/cluster/consensus":  {"internal/storage/disk"},
 	"internal/diagnostic":         {"internal/xmlread"},

@@ -173,6 +173,24 @@ func TestChartSingleNode(t *testing.T) {
 	}
 }
 
+func TestChartIngress(t *testing.T) {
+	objects := render(t, func(values yamlMap) {
+		web := valueAt(t, values, "global", "ingress").(yamlMap)
+		web["enabled"], web["host"], web["tls"] = true, "apps.bank.com", yamlMap{"enabled": true, "secretName": "apps"}
+		valueAt(t, values, "orchestration", "ingress", "grpc").(yamlMap)["enabled"] = true
+		values["orchestration"].(yamlMap)["contextPath"] = "/tutti"
+	})
+	if c := loadChartConfig(t, objects); c.ContextPath != "/tutti" || fmt.Sprint(c.AllowedHosts) != "[apps.bank.com]" {
+		t.Errorf("the server would start with %+v", c)
+	}
+	for port, path := range map[string]string{"http": "/tutti", "grpc": "/"} {
+		route := valueAt(t, objects["Ingress orders-tutti-"+port], "spec", "rules", 0, "http", "paths", 0)
+		if valueAt(t, route, "path") != path || valueAt(t, route, "backend", "service", "port", "name") != port {
+			t.Errorf("the %s route is %v", port, route)
+		}
+	}
+}
+
 func TestChartThreeNodes(t *testing.T) {
 	objects := render(t, func(values yamlMap) {
 		values["prometheusServiceMonitor"].(yamlMap)["enabled"] = true

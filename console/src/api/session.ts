@@ -51,9 +51,10 @@ export async function logIn(username: string, password: string): Promise<string 
 }
 
 export async function logOut() {
-  await fetchFromServer('/console/logout', { method: 'POST' })
+  const response = await fetchFromServer('/console/logout', { method: 'POST' })
   for (const key of Object.keys(localStorage)) if (/^(draft|model|logged)-/.test(key)) localStorage.removeItem(key)
-  location.href = withBasePath('/')
+  // A body names the identity provider's logout page.
+  location.href = response.status === 200 ? parseJson(await response.text()).url : withBasePath('/')
 }
 
 // consoleHeaders are sent with every request. X-Requested-With prevents the browser's login prompt on a 401.

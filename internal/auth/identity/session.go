@@ -15,6 +15,7 @@ type Session struct {
 	Username  string // or client id
 	Password  []byte // password hash at login; changing the password ends the session
 	Token     []byte // for OIDC logins: the token's claims as JSON
+	IDToken   []byte // for OIDC logins: the encrypted ID token, for the logout at the provider
 }
 
 func (s *Session) id() string { return s.ID }
@@ -26,6 +27,7 @@ func (s *Session) Fields(c *codec.Codec) {
 	c.String(&s.Username)
 	c.Bytes(&s.Password)
 	c.Bytes(&s.Token)
+	c.Bytes(&s.IDToken)
 }
 
 // Claims returns the token's claims, or nil for a password login.

@@ -5,8 +5,10 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/subtle"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"net/http"
 	"net/url"
 	"slices"
 
@@ -55,45 +57,112 @@ func (p *Provider) codeFlow(ctx context.Context, redirect string) (*oauth2.Confi
 	}, nil
 }
 
-// Finish completes a login from the callback's query and returns the user's claims. Errors are safe to show to the
-// user.
-func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (Claims, error) {
+// Finish completes a login from the callback's query and returns the user's claims and ID token. Errors are safe to
+// show to the user.
+func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (claims Claims, idToken string, err error) {
 	switch issuer := query.Get("iss"); {
 	case a.State == "" || subtle.ConstantTimeCompare([]byte(a.State), []byte(query.Get("state"))) != 1:
-		return nil, errors.New("this login has expired or was started in another browser: log in again")
+		return nil, "", errors.New("this login has expired or was started in another browser: log in again")
 	case issuer != "" && issuer != p.config.Issuer:
-		return nil, fmt.Errorf("the response comes from another identity provider, %q", issuer)
+		return nil, "", fmt.Errorf("the response comes from another identity provider, %q", issuer)
 	case query.Get("error") != "":
-		return nil, fmt.Errorf("the identity provider returned the error %q: %s",
+		return nil, "", fmt.Errorf("the identity provider returned the error %q: %s",
 			query.Get("error"), query.Get("error_description"))
 	case query.Get("code") == "":
-		return nil, errors.New("the identity provider sent no code")
+		return nil, "", errors.New("the identity provider sent no code")
 	}
 	idToken, accessToken, err := p.exchange(ctx, a, query.Get("code"))
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
-	claims, err := p.verifyJWT(ctx, idToken)
+	claims, err = p.verifyJWT(ctx, idToken)
 	if err != nil {
-		return nil, fmt.Errorf("invalid ID token: %w", err)
+		return nil, "", fmt.Errorf("invalid ID token: %w", err)
 	}
 	audience, party := stringList(claims["aud"]), claims["azp"]
 	switch nonce, _ := claims["nonce"].(string); {
 	case subtle.ConstantTimeCompare([]byte(a.Nonce), []byte(nonce)) != 1:
-		return nil, errors.New("the ID token's nonce does not match this login")
+		return nil, "", errors.New("the ID token's nonce does not match this login")
 	case !slices.Contains(audience, p.config.ClientID) || party != nil && party != p.config.ClientID ||
 		party == nil && len(audience) > 1:
-		return nil, fmt.Errorf("the ID token's audience is %v, expected %q", audience, p.config.ClientID)
+		return nil, "", fmt.Errorf("the ID token's audience is %v, expected %q", audience, p.config.ClientID)
 	}
 	// Many providers put roles and groups only in the access token. An opaque access token is ignored.
-	if accessClaims, err := p.verifyJWT(ctx, accessToken); err == nil && accessClaims["sub"] == claims["sub"] {
-		for name, value := range accessClaims {
-			if _, exists := claims[name]; !exists {
-				claims[name] = value
-			}
+	if accessClaims, err := p.verifyJWT(ctx, accessToken); err == nil {
+		addMissingClaims(claims, accessClaims)
+	}
+	info, err := p.fetchUserInfo(ctx, accessToken)
+	if err != nil {
+		return nil, "", fmt.Errorf("%w: the UserInfo request failed (oidc.user-info-enabled turns it off): %w",
+			ErrUnreachable, err)
+	}
+	addMissingClaims(claims, info)
+	return claims, idToken, nil
+}
+
+// addMissingClaims copies the claims that are only in more, if both describe the same subject.
+func addMissingClaims(claims, more Claims) {
+	if subject, ok := more["sub"].(string); !ok || claims["sub"] != subject {
+		return
+	}
+	for name, value := range more {
+		if _, exists := claims[name]; !exists {
+			claims[name] = value
 		}
 	}
-	return claims, nil
+}
+
+// fetchUserInfo returns the claims of the UserInfo endpoint. It returns none if there is no such endpoint or it rejects
+// the token, as some providers do for tokens that are meant for another API.
+func (p *Provider) fetchUserInfo(ctx context.Context, accessToken string) (claims Claims, err error) {
+	urls, err := p.resolveEndpoints(ctx)
+	if err != nil || urls.UserInfoURL == "" || p.config.SkipUserInfo {
+		return nil, err
+	}
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, urls.UserInfoURL, nil)
+	if err != nil {
+		return nil, err
+	}
+	request.Header.Set("Authorization", "Bearer "+accessToken)
+	response, err := p.config.HTTP.Do(request)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	switch response.StatusCode {
+	case http.StatusOK:
+		decoder := json.NewDecoder(response.Body)
+		decoder.UseNumber()
+		err = decoder.Decode(&claims)
+		return claims, err
+	case http.StatusUnauthorized, http.StatusForbidden:
+		return nil, nil
+	}
+	return nil, errors.New(response.Status)
+}
+
+// LogoutURL returns the URL that ends a user's session at the provider and then redirects to returnURL (OpenID Connect
+// RP-Initiated Logout). It returns "" if the provider has no such endpoint. idToken may be empty.
+func (p *Provider) LogoutURL(ctx context.Context, idToken, returnURL string) (string, error) {
+	if p.config.SkipLogout {
+		return "", nil
+	}
+	urls, err := p.resolveEndpoints(ctx)
+	if err != nil || urls.LogoutURL == "" {
+		return "", err
+	}
+	address, err := url.Parse(urls.LogoutURL)
+	if err != nil {
+		return "", err
+	}
+	query := address.Query()
+	query.Set("client_id", p.config.ClientID)
+	query.Set("post_logout_redirect_uri", returnURL)
+	if idToken != "" {
+		query.Set("id_token_hint", idToken)
+	}
+	address.RawQuery = query.Encode()
+	return address.String(), nil
 }
 
 // exchange redeems an authorization code.

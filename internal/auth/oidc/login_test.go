@@ -56,10 +56,10 @@ func TestLogin(t *testing.T) {
 		return attempt, back.Query()
 	}
 	attempt, query := visit()
-	if claims, err := p.Finish(t.Context(), attempt, query); err != nil || claims["sub"] != "ada" {
+	if claims, _, err := p.Finish(t.Context(), attempt, query); err != nil || claims["sub"] != "ada" {
 		t.Fatalf("%v, %v", claims, err)
 	}
-	if _, err := p.Finish(t.Context(), attempt, query); err == nil {
+	if _, _, err := p.Finish(t.Context(), attempt, query); err == nil {
 		t.Error("a code was accepted twice")
 	}
 	for name, spoil := range map[string]func(*Attempt, url.Values){
@@ -74,7 +74,7 @@ func TestLogin(t *testing.T) {
 	} {
 		attempt, query := visit()
 		spoil(&attempt, query)
-		if claims, err := p.Finish(t.Context(), attempt, query); err == nil {
+		if claims, _, err := p.Finish(t.Context(), attempt, query); err == nil {
 			t.Errorf("%s: logged in as %v", name, claims)
 		}
 	}
@@ -102,7 +102,7 @@ func TestIDTokenAudience(t *testing.T) {
 	} {
 		i.idToken = i.token(first, jose.RS256, nil,
 			i.with(map[string]any{"aud": c.audience, "azp": c.party, "nonce": attempt.Nonce}))
-		if _, err := p.Finish(t.Context(), attempt,
+		if _, _, err := p.Finish(t.Context(), attempt,
 			url.Values{"state": {attempt.State}, "code": {"c"}}); (err == nil) != c.good {
 			t.Errorf("for %v, by %v: %v", c.audience, c.party, err)
 		}
@@ -140,7 +140,7 @@ func TestRolesAreInTheAccessToken(t *testing.T) {
 		"opaque":         {"ya29.a0", nil},
 	} {
 		i.accessToken = c.access
-		claims, err := p.Finish(t.Context(), attempt, url.Values{"state": {attempt.State}, "code": {"c"}})
+		claims, _, err := p.Finish(t.Context(), attempt, url.Values{"state": {attempt.State}, "code": {"c"}})
 		if err != nil || claims["role"] != c.want || claims["name"] != "Ada" {
 			t.Errorf("with an access token that is %s: %v, %v", name, claims, err)
 		}

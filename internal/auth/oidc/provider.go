@@ -24,6 +24,10 @@ type Config struct {
 	AnyIssuer bool
 	// KeysURL, LoginURL and TokenURL are the JWKS, authorization and token endpoints. Empty ones are discovered.
 	KeysURL, LoginURL, TokenURL string
+	// LogoutURL and UserInfoURL are the end-session and UserInfo endpoints. Empty ones are discovered, unless the three
+	// endpoints above are all set. SkipLogout and SkipUserInfo turn their use off.
+	LogoutURL, UserInfoURL   string
+	SkipLogout, SkipUserInfo bool
 	// ClientID and ClientSecret are needed only for browser logins.
 	ClientID, ClientSecret string
 	// RedirectURL is the login callback. It defaults to /sso-callback on the host that the browser used.
@@ -75,10 +79,12 @@ type Provider struct {
 }
 
 type endpoints struct {
-	Issuer   string `json:"issuer"`
-	KeysURL  string `json:"jwks_uri"`
-	LoginURL string `json:"authorization_endpoint"`
-	TokenURL string `json:"token_endpoint"`
+	Issuer      string `json:"issuer"`
+	KeysURL     string `json:"jwks_uri"`
+	LoginURL    string `json:"authorization_endpoint"`
+	TokenURL    string `json:"token_endpoint"`
+	LogoutURL   string `json:"end_session_endpoint"`
+	UserInfoURL string `json:"userinfo_endpoint"`
 	// AuthMethods lists the accepted ways to send the client secret. Empty means basic authentication.
 	AuthMethods []string `json:"token_endpoint_auth_methods_supported"`
 }
@@ -90,6 +96,8 @@ func New(c Config) (*Provider, error) {
 		{"JWKS URL", c.KeysURL},
 		{"authorization URL", c.LoginURL},
 		{"token URL", c.TokenURL},
+		{"logout URL", c.LogoutURL},
+		{"UserInfo URL", c.UserInfoURL},
 		{"redirect URL", c.RedirectURL},
 	} {
 		if parsed, err := url.Parse(u.text); u.text != "" &&
@@ -220,10 +228,12 @@ func (p *Provider) fetchKeys(ctx context.Context) ([]jose.JSONWebKey, error) {
 // resolveEndpoints returns the configured endpoints, with missing ones filled in by discovery.
 func (p *Provider) resolveEndpoints(ctx context.Context) (endpoints, error) {
 	given := endpoints{
-		Issuer:   p.config.Issuer,
-		KeysURL:  p.config.KeysURL,
-		LoginURL: p.config.LoginURL,
-		TokenURL: p.config.TokenURL,
+		Issuer:      p.config.Issuer,
+		KeysURL:     p.config.KeysURL,
+		LoginURL:    p.config.LoginURL,
+		TokenURL:    p.config.TokenURL,
+		LogoutURL:   p.config.LogoutURL,
+		UserInfoURL: p.config.UserInfoURL,
 	}
 	if given.KeysURL != "" && (p.config.AnyIssuer || given.LoginURL != "" && given.TokenURL != "") {
 		return given, nil
@@ -239,6 +249,8 @@ func (p *Provider) resolveEndpoints(ctx context.Context) (endpoints, error) {
 		{&found.KeysURL, &given.KeysURL},
 		{&found.LoginURL, &given.LoginURL},
 		{&found.TokenURL, &given.TokenURL},
+		{&found.LogoutURL, &given.LogoutURL},
+		{&found.UserInfoURL, &given.UserInfoURL},
 	} {
 		if *part.from != "" {
 			*part.to = *part.from

@@ -81,6 +81,7 @@ func (s *server) issueSetupKey() error {
 		s.keyFile = file
 	}
 	s.cluster.SetSetupKey(key)
-	s.setupHint = s.url() + "/setup?key=" + key + "  (one-time link to create the administrator)"
+	s.setupHint = s.url() + s.cfg.ContextPath + "/setup?key=" + key +
+		"  (one-time link to create the administrator)"
 	return nil
 }

@@ -19,7 +19,7 @@ import (
 func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	s.setupMu.Lock()
 	defer s.setupMu.Unlock()
-	api := s.url()
+	api := s.url() + s.cfg.ContextPath
 	exposed := s.isExposed()
 	log := slog.Default()
 	if s.grpcListener != nil {

@@ -2,6 +2,7 @@ package servercmd
 
 import (
 	"net/http"
+	"strings"
 
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/connector"
@@ -18,6 +19,7 @@ func withExtraRoutes(
 ) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle(docsite.Path, docsite.NewHandler())
+	mux.Handle(strings.TrimSuffix(docsite.Path, "/"), docsite.NewHandler()) // the mux would redirect without the base path
 	if connectors != nil {
 		mux.Handle(connector.Path, rest.Protect(allowedHosts(cfg), connectors.Webhooks()))
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/connector"
+	"github.com/tutti-io/tutti/internal/gateway/basepath"
 	"github.com/tutti-io/tutti/internal/gateway/grpc"
 	"github.com/tutti-io/tutti/internal/gateway/management"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
@@ -230,7 +231,8 @@ func startServer(
 	if err := s.startConnectors(connectors); err != nil {
 		return nil, err
 	}
-	s.api = management.NewServer(withExtraRoutes(cfg, handler, s.connectors, build))
+	routes := withExtraRoutes(cfg, handler, s.connectors, build)
+	s.api = management.NewServer(basepath.Handler(cfg.ContextPath, cfg.TrustedProxies, routes))
 	s.lifecycle.set(serving, cluster)
 	s.startBackupSchedule()
 	s.api.TLSConfig = s.tls
@@ -273,6 +275,7 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 		Address:              address,
 		Hosts:                allowedHosts(cfg),
 		TrustedProxies:       cfg.TrustedProxies,
+		CORSOrigins:          cfg.CORSOrigins,
 		RetentionAge:         cfg.HistoryRetention,
 		RequestTimeout:       cfg.RequestTimeout,
 		ExpressionTimeout:    cfg.ExpressionTimeout,
@@ -294,6 +297,10 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 			KeysURL:       p.JWKSetURL,
 			LoginURL:      p.AuthorizationURL,
 			TokenURL:      p.TokenURL,
+			LogoutURL:     p.EndSessionURL,
+			UserInfoURL:   p.UserInfoURL,
+			SkipLogout:    p.SkipLogout,
+			SkipUserInfo:  p.SkipUserInfo,
 			ClientID:      p.ClientID,
 			ClientSecret:  p.ClientSecret,
 			RedirectURL:   p.RedirectURL,

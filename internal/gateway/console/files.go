@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/tutti-io/tutti/internal/gateway/basepath"
 )
 
 // contentSecurityPolicy allows only same-origin resources. The diagram and form libraries need inline styles, and blob
@@ -107,7 +109,7 @@ func (c *Console) servePage(w http.ResponseWriter, r *http.Request) {
 	h.Set("X-Frame-Options", "DENY")
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Etag", f.etag)
-	h.Set("Vary", "Accept, Accept-Encoding")
+	h.Add("Vary", "Accept, Accept-Encoding, "+basepath.Header)
 	h.Set("Cache-Control", "no-cache")
 	if !isPage {
 		h.Set("Cache-Control", "public, max-age=31536000, immutable") // file names contain a content hash
@@ -117,6 +119,11 @@ func (c *Console) servePage(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	h.Set("Content-Type", f.contentType)
+	if isPage && basepath.Of(r) != "" {
+		page, _ := io.ReadAll(f.reader())
+		_, _ = w.Write(basepath.RewriteLinks(r, page))
+		return
+	}
 	f.send(w, r)
 }
 
@@ -138,8 +145,11 @@ func (f *file) send(w http.ResponseWriter, r *http.Request) {
 	if r.Method == http.MethodHead {
 		return
 	}
-	plain, err := gzip.NewReader(bytes.NewReader(f.body))
-	if err == nil {
-		_, _ = io.Copy(w, plain)
-	}
+	_, _ = io.Copy(w, f.reader())
+}
+
+// reader returns the uncompressed content.
+func (f *file) reader() io.Reader {
+	plain, _ := gzip.NewReader(bytes.NewReader(f.body)) // unpack wrote a valid header
+	return plain
 }

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/tutti-io/tutti/internal/gateway/basepath"
 )
 
 // contentSecurityPolicy allows only same-origin resources.
@@ -70,7 +72,7 @@ func serve(w http.ResponseWriter, r *http.Request) {
 	}
 	name := strings.TrimPrefix(r.URL.Path, Path)
 	if r.URL.Path+"/" == Path {
-		http.Redirect(w, r, Path, http.StatusMovedPermanently)
+		basepath.Redirect(w, r, Path, http.StatusMovedPermanently)
 		return
 	}
 	f, status, err := findFile(name)
@@ -81,7 +83,7 @@ func serve(w http.ResponseWriter, r *http.Request) {
 	}
 	if plain := strings.TrimSuffix(name, "/"); status == http.StatusNotFound && plain != name {
 		if _, status, _ := findFile(plain); status == http.StatusOK { // existing pages only, to prevent open redirects
-			http.Redirect(w, r, Path+plain, http.StatusMovedPermanently)
+			basepath.Redirect(w, r, Path+plain, http.StatusMovedPermanently)
 			return
 		}
 	}
@@ -108,7 +110,7 @@ func (f *file) send(w http.ResponseWriter, r *http.Request, status int) {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Cache-Control", "no-cache")
-	h.Set("Vary", "Accept-Encoding")
+	h.Set("Vary", "Accept-Encoding, "+basepath.Header)
 	h.Set("Etag", f.etag)
 	if status == http.StatusOK && r.Header.Get("If-None-Match") == f.etag {
 		w.WriteHeader(http.StatusNotModified)
@@ -116,8 +118,9 @@ func (f *file) send(w http.ResponseWriter, r *http.Request, status int) {
 	}
 	h.Set("Content-Type", f.contentType)
 	body := io.Reader(bytes.NewReader(f.body))
+	needsPrefix := basepath.Of(r) != "" && f.contentType == contentTypes[".html"]
 	switch {
-	case !f.isGzipped || strings.Contains(r.Header.Get("Accept-Encoding"), "gzip"):
+	case !f.isGzipped || !needsPrefix && strings.Contains(r.Header.Get("Accept-Encoding"), "gzip"):
 		h.Set("Content-Length", strconv.Itoa(len(f.body)))
 		if f.isGzipped {
 			h.Set("Content-Encoding", "gzip")
@@ -129,6 +132,10 @@ func (f *file) send(w http.ResponseWriter, r *http.Request, status int) {
 			return
 		}
 		body = plain
+	}
+	if needsPrefix {
+		page, _ := io.ReadAll(body) // reads from memory
+		body = bytes.NewReader(basepath.RewriteLinks(r, page))
 	}
 	w.WriteHeader(status)
 	if r.Method == http.MethodGet {

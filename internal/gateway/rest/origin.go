@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"context"
 	"net"
 	"net/http"
 	"net/netip"
@@ -38,9 +39,17 @@ func Protect(hosts []string, next http.Handler) http.Handler {
 			WriteProblem(w, r, p)
 			return
 		}
+		_, originHost, _ := strings.Cut(r.Header.Get("Origin"), "://")
+		if g.isProxiedSameOrigin(r) && hostname(originHost) != hostname(r.Host) {
+			r = r.WithContext(context.WithValue(r.Context(), proxiedOriginKey{}, true))
+		}
 		next.ServeHTTP(w, r)
 	})
 }
+
+// proxiedOriginKey marks a request from this server's own pages whose Host a proxy has replaced, so that it may use
+// sessions. Pages on another port of the same host are not marked.
+type proxiedOriginKey struct{}
 
 // originGuard implements the Host and Origin checks of Protect.
 type originGuard struct {
@@ -55,10 +64,11 @@ func (g *originGuard) check(r *http.Request) *Problem {
 				"if it is a name of this server, add it to the setting tutti.allowed-hosts (--allowed-hosts, TUTTI_ALLOWED_HOSTS)",
 			r.Host)
 	}
-	if g.cross.Check(r) != nil && !g.isProxiedSameOrigin(r) {
+	if g.cross.Check(r) != nil && !g.isProxiedSameOrigin(r) && r.Context().Value(corsOriginKey{}) == nil {
 		return problemf(http.StatusForbidden, TitleForbidden,
 			"the request comes from a web page of another origin, %q, which may not modify data on this server: "+
-				"send the request from that page's backend", r.Header.Get("Origin"))
+				"if it is this server behind a proxy, add its host name to tutti.allowed-hosts (--allowed-hosts); "+
+				"if it is your own front end, add it to tutti.cors-origins (--cors-origins)", r.Header.Get("Origin"))
 	}
 	return nil
 }
@@ -66,6 +76,9 @@ func (g *originGuard) check(r *http.Request) *Problem {
 // isProxiedSameOrigin reports whether the Origin is an allowed host. This covers proxies that rewrite Host on plain
 // HTTP, where browsers do not send Sec-Fetch-Site.
 func (g *originGuard) isProxiedSameOrigin(r *http.Request) bool {
+	if r.Header["Origin"] == nil {
+		return false
+	}
 	origin, err := url.Parse(r.Header.Get("Origin"))
 	return err == nil && r.Header.Get("Sec-Fetch-Site") == "" && g.hosts[strings.ToLower(origin.Hostname())]
 }

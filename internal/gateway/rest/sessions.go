@@ -19,6 +19,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
+	"github.com/tutti-io/tutti/internal/gateway/basepath"
 )
 
 const (
@@ -78,7 +79,7 @@ func (s *Sessions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case "GET /setup", "POST /setup":
 		s.serveSetup(w, r)
 		return
-	case "GET " + s.callbackPath():
+	case "GET " + s.callbackPath(r):
 		s.finishProviderLogin(w, r)
 		return
 	}
@@ -101,8 +102,9 @@ func (s *Sessions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Sessions) checkOrigin(r *http.Request) *Problem {
-	if err := s.cross.Check(r); err != nil {
-		return problemf(http.StatusForbidden, TitleForbidden, "a page of another origin may not use sessions: %v", err)
+	if err := s.cross.Check(r); err != nil && r.Context().Value(proxiedOriginKey{}) == nil {
+		return problemf(http.StatusForbidden, TitleForbidden,
+			"a page of another origin may not use sessions: send an Authorization header instead of cookies")
 	}
 	return nil
 }
@@ -191,6 +193,9 @@ func readCredentials(w http.ResponseWriter, r *http.Request) (username, password
 // startSession stores a session and sets its cookie. The token is always new, which prevents session fixation.
 func (s *Sessions) startSession(w http.ResponseWriter, r *http.Request, principal identity.Session) *Problem {
 	token, now := rand.Text()+rand.Text(), s.now()
+	if principal.IDToken != nil {
+		principal.IDToken = sessionCipher(token).Seal(nil, nil, principal.IDToken, nil)
+	}
 	principal.ID, principal.CreatedAt = sessionID(token), now.UnixMilli()
 	if err := s.api.executeAs(r, identity.Principal{}, &globaltables.OpenSession{
 		Session:      principal,
@@ -213,51 +218,33 @@ func (a *API) executeAs(r *http.Request, principal identity.Principal, cmd engin
 	return nil
 }
 
-func (s *Sessions) logout(w http.ResponseWriter, r *http.Request) {
-	if p := s.checkOrigin(r); p != nil {
-		s.reject(w, r, p)
-		return
-	}
-	if found, ok := s.findSession(r); ok {
-		if p := s.api.executeAs(r, identity.Principal{}, &globaltables.EndSession{ID: found.ID}); p != nil {
-			s.reject(w, r, p)
-			return
-		}
-	}
-	http.SetCookie(w, newCookie(r, sessionCookie, "", -1))
-	if s.api.options.Provider != nil {
-		http.SetCookie(w, newCookie(r, attemptCookie, loggedOutMarker, int(loginTimeout.Seconds())))
-	}
-	w.WriteHeader(http.StatusNoContent)
-}
-
 // newCookie returns an HttpOnly, SameSite=Lax cookie.
 func newCookie(r *http.Request, name, value string, age int) *http.Cookie {
 	return &http.Cookie{
 		Name:     name,
 		Value:    value,
-		Path:     "/",
+		Path:     basepath.Of(r) + "/",
 		MaxAge:   age,
 		HttpOnly: true,
-		Secure:   externalOrigin(r).Scheme == "https",
+		Secure:   externalURL(r).Scheme == "https",
 		SameSite: http.SameSiteLaxMode,
 	}
 }
 
-// externalOrigin returns the scheme and host that the browser used, honoring X-Forwarded-Proto.
-func externalOrigin(r *http.Request) *url.URL {
-	at := &url.URL{Scheme: "http", Host: r.Host}
+// externalURL returns the scheme, host and base path that the browser used, honoring X-Forwarded-Proto.
+func externalURL(r *http.Request) *url.URL {
+	at := &url.URL{Scheme: "http", Host: r.Host, Path: basepath.Of(r) + "/"}
 	if r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" {
 		at.Scheme = "https"
 	}
 	return at
 }
 
-// callbackPath returns the path of the OIDC redirect URL.
-func (s *Sessions) callbackPath() string {
+// callbackPath returns the path of the OIDC redirect URL, without the base path.
+func (s *Sessions) callbackPath(r *http.Request) string {
 	if s.api.options.Provider != nil {
 		if u, err := url.Parse(s.api.options.Provider.Config().RedirectURL); err == nil && len(u.Path) > 1 {
-			return u.Path
+			return "/" + strings.TrimPrefix(strings.TrimPrefix(u.Path, basepath.Of(r)+"/"), "/")
 		}
 	}
 	return "/sso-callback"
@@ -272,7 +259,7 @@ func (s *Sessions) beginProviderLogin(w http.ResponseWriter, r *http.Request) {
 		_ = writeBody(w, http.StatusOK, jsonContentType, fmt.Appendf(nil, `{"provider": %t}`, provider != nil))
 		return
 	}
-	address, attempt, err := provider.Begin(r.Context(), externalOrigin(r).JoinPath(s.callbackPath()).String())
+	address, attempt, err := provider.Begin(r.Context(), externalURL(r).JoinPath(s.callbackPath(r)).String())
 	if err != nil {
 		s.renderProviderOutage(w, err)
 		return
@@ -309,7 +296,7 @@ func (s *Sessions) finishProviderLogin(w http.ResponseWriter, r *http.Request) {
 		begun, _ = url.ParseQuery(stored.Value)
 	}
 	http.SetCookie(w, newCookie(r, attemptCookie, "", -1))
-	claims, err := s.api.options.Provider.Finish(r.Context(), oidc.Attempt{
+	claims, idToken, err := s.api.options.Provider.Finish(r.Context(), oidc.Attempt{
 		State:    begun.Get("state"),
 		Nonce:    begun.Get("nonce"),
 		Verifier: begun.Get("verifier"),
@@ -332,11 +319,12 @@ func (s *Sessions) finishProviderLogin(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		panic(err) // the claims were decoded from JSON
 	}
-	if p := s.startSession(w, r, identity.Session{Username: principal.ID, Token: token}); p != nil {
+	session := identity.Session{Username: principal.ID, Token: token, IDToken: []byte(idToken)}
+	if p := s.startSession(w, r, session); p != nil {
 		s.reject(w, r, p)
 		return
 	}
-	http.Redirect(w, r, safeReturnURL(begun.Get("to")), http.StatusSeeOther)
+	basepath.Redirect(w, r, safeReturnURL(begun.Get("to")), http.StatusSeeOther)
 }
 
 // safeReturnURL returns to if it is a path on this server, and "/" otherwise.

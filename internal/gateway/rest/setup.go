@@ -10,6 +10,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
+	"github.com/tutti-io/tutti/internal/gateway/basepath"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -57,7 +58,7 @@ button,a{display:inline-block;font:inherit;text-decoration:none;color:var(--shee
 <main><h1>{{.Title}}</h1>
 {{with .Text}}<p>{{.}}</p>{{end}}{{with .Error}}<p role="alert">{{.}}</p>{{end}}
 {{with .Link}}<p><a href="{{.}}">Log in</a></p>{{end}}
-{{if .Form}}<form method="post" action="/setup"><input type="hidden" name="key" value="{{.Key}}">
+{{if .Form}}<form method="post" action="setup"><input type="hidden" name="key" value="{{.Key}}">
 <label>Username<input name="username" value="{{.Username}}" autocomplete="username" required autofocus></label>
 <label>Password<input name="password" type="password" autocomplete="new-password" required></label>
 <button>Create administrator</button></form>{{end}}</main>
@@ -99,7 +100,7 @@ func (s *Sessions) serveSetup(w http.ResponseWriter, r *http.Request) {
 		s.reject(w, r, p)
 		return
 	case !s.api.needsSetup():
-		http.Redirect(w, r, "/", http.StatusSeeOther)
+		basepath.Redirect(w, r, "/", http.StatusSeeOther)
 		return
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxLoginBody)
@@ -138,7 +139,7 @@ func (s *Sessions) serveSetup(w http.ResponseWriter, r *http.Request) {
 		s.reject(w, r, p)
 		return
 	}
-	http.Redirect(w, r, "/", http.StatusSeeOther)
+	basepath.Redirect(w, r, "/", http.StatusSeeOther)
 }
 
 // redirectToLogin sends an anonymous browser to setup or to the identity provider, and reports whether it responded.
@@ -146,13 +147,13 @@ func (s *Sessions) serveSetup(w http.ResponseWriter, r *http.Request) {
 func (s *Sessions) redirectToLogin(w http.ResponseWriter, r *http.Request) bool {
 	switch {
 	case s.api.needsSetup():
-		http.Redirect(w, r, "/setup", http.StatusSeeOther)
+		basepath.Redirect(w, r, "/setup", http.StatusSeeOther)
 		return true
 	case s.api.options.Provider == nil || r.Header.Get("Authorization") != "":
 		return false
 	}
 	if stored, err := r.Cookie(attemptCookie); err == nil && stored.Value == loggedOutMarker {
-		renderPage(w, http.StatusOK, pageContent{Title: "You are logged out", Link: "/console/login"})
+		renderPage(w, http.StatusOK, pageContent{Title: "You are logged out", Link: basepath.Of(r) + "/console/login"})
 		return true
 	}
 	query := r.URL.Query()

@@ -1,4 +1,13 @@
 # Values named as in the Camunda chart have the same meaning.
+global:
+  # Publishes the console and the REST API. Add the ingress controller's network to tutti.trusted-proxies.
+  ingress:
+    enabled: false
+    className: nginx
+    host: ""
+    annotations: {nginx.ingress.kubernetes.io/proxy-body-size: "0"} # the server has its own limits
+    tls: {enabled: false, secretName: ""}
+
 orchestration:
   image:
     # The image is not published yet: push the image of a release to your registry.
@@ -41,6 +50,17 @@ orchestration:
     httpPort: 8080
     grpcPort: 26500
     managementPort: 9600
+
+  # A path prefix for the console and the REST API, such as /tutti.
+  contextPath: ""
+  ingress:
+    # gRPC needs a host of its own.
+    grpc:
+      enabled: false
+      className: nginx
+      host: ""
+      annotations: {nginx.ingress.kubernetes.io/backend-protocol: GRPC}
+      tls: {enabled: false, secretName: ""}
 
   podAnnotations: {}
   podLabels: {}

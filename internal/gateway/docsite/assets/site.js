@@ -43,6 +43,9 @@ if (outlineLinks.size) {
 }
 document.querySelector('.contents [aria-current]')?.scrollIntoView({ block: 'nearest' })
 
+// withBasePath adds the prefix below which the server is published to a path such as /v2/deployments.
+const withBasePath = (path) => document.querySelector('a.console').pathname + path.slice(1)
+
 // Search runs on one index file, which is fetched on first use.
 const dialog = document.querySelector('.search-dialog')
 const input = dialog.querySelector('input')
@@ -110,7 +113,7 @@ async function renderResults() {
 function renderResult(part, terms, i) {
   const item = document.createElement('li')
   const a = document.createElement('a')
-  a.href = part.a
+  a.href = withBasePath(part.a)
   a.id = `result-${i}`
   a.setAttribute('role', 'option')
   const head = document.createElement('b')
@@ -185,7 +188,7 @@ for (const model of document.querySelectorAll('.model[data-start]')) {
     button.disabled = true
     output.textContent = ''
     try {
-      location.href = `/instances/${await run(model)}`
+      location.href = withBasePath(`/instances/${await run(model)}`)
     } catch (failure) {
       output.textContent = failure.message
       button.disabled = false
@@ -208,7 +211,7 @@ async function run(model) {
 
 async function post(address, body, headers = {}) {
   // X-Requested-With suppresses the browser's password dialog.
-  const response = await fetch(address, { method: 'POST', body, headers: { ...headers, 'X-Requested-With': 'docs' } })
+  const response = await fetch(withBasePath(address), { method: 'POST', body, headers: { ...headers, 'X-Requested-With': 'docs' } })
   if (response.ok) return response.json()
   if (response.status === 401) throw new Error('Authentication is required. Log in to the console, then try again.')
   const problem = await response.json().catch(() => ({}))

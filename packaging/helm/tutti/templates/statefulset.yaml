@@ -62,6 +62,12 @@ spec:
             - {name: TUTTI_MANAGEMENT, value: ":9600"}
             - {name: TUTTI_LOG_FORMAT, value: json}
             - {name: TUTTI_PARTITIONS, value: {{ $o.partitionCount | quote }}}
+            {{- with $o.contextPath }}
+            - {name: TUTTI_CONTEXT_PATH, value: {{ . | quote }}}
+            {{- end }}
+            {{- if .Values.global.ingress.enabled }}
+            - {name: TUTTI_ALLOWED_HOSTS, value: {{ .Values.global.ingress.host | quote }}}
+            {{- end }}
             {{- if $several }}
             - {name: TUTTI_CLUSTER_PEERS, value: {{ include "tutti.nodes" . | quote }}}
             - {name: TUTTI_CLUSTER_NODE, value: "$(POD_NAME).{{ include "tutti.name" . }}-nodes.{{ .Release.Namespace }}.svc"}
