@@ -54,17 +54,17 @@ func (a *API) computeStatistics(ctx context.Context, view *search.View, name str
 	case "/incident-groups":
 		var q contract.IncidentSearchQuery
 		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(view.IncidentGroups(ctx, search.FromRequest(&q)))
+			return marshalRows(view.Statistics().IncidentGroups(ctx, search.FromRequest(&q)))
 		}
 	case "/element-durations":
 		var q contract.ProcessInstanceSearchQuery
 		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(view.ElementDurations(ctx, search.FromRequest(&q)))
+			return marshalRows(view.Statistics().ElementDurations(ctx, search.FromRequest(&q)))
 		}
 	case "/job-backlog":
 		var q contract.JobSearchQuery
 		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(view.JobBacklogs(ctx, search.FromRequest(&q)))
+			return marshalRows(view.Statistics().JobBacklogs(ctx, search.FromRequest(&q)))
 		}
 	default:
 		return nil, problemf(http.StatusNotFound, TitleNotFound,

@@ -151,7 +151,8 @@ func (qh queryHandlers) jobErrors(
 		return nil, err
 	}
 	defer cancel()
-	found, err := qh.api.view(ctx).JobErrors(ctx, w, f.JobType, conditionsOn(&in.Body, "errorCode", "errorMessage"))
+	found, err := qh.api.view(ctx).Statistics().JobErrors(ctx, w, f.JobType,
+		conditionsOn(&in.Body, "errorCode", "errorMessage"))
 	if err != nil {
 		return nil, searchProblem(err)
 	}
@@ -176,7 +177,7 @@ func (qh queryHandlers) usageMetrics(
 		return nil, err
 	}
 	defer cancel()
-	all, tenants, err := qh.api.view(ctx).UsageMetrics(ctx, w, in.TenantID.Value())
+	all, tenants, err := qh.api.view(ctx).Statistics().UsageMetrics(ctx, w, in.TenantID.Value())
 	if err != nil {
 		return nil, searchProblem(err)
 	}
@@ -207,7 +208,7 @@ func (qh queryHandlers) jobMetrics(
 		return nil, false, err
 	}
 	defer cancel()
-	if found, incomplete, err = qh.api.view(ctx).JobMetrics(ctx, q); err != nil {
+	if found, incomplete, err = qh.api.view(ctx).Statistics().JobMetrics(ctx, q); err != nil {
 		err = searchProblem(err)
 	}
 	return found, incomplete, err

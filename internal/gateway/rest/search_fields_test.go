@@ -29,7 +29,7 @@ func readOperations() map[string]*contract.Operation {
 
 func TestEveryReadHasACase(t *testing.T) {
 	remaining := readOperations()
-	for _, c := range readCases(t, "testdata/reads.txt") {
+	for _, c := range append(readCases(t, "testdata/reads.txt"), readCases(t, "testdata/agent_reads.txt")...) {
 		path := strings.NewReplacer("<", "", ">", "").Replace(c.path)
 		if c.status < 300 {
 			delete(remaining, contracttest.Operation(httptest.NewRequest(c.method, Base+path, nil)))

@@ -23,7 +23,7 @@ func (qh queryHandlers) registerElementStatistics(h *contract.Handlers) {
 		}
 		return getByKey(ctx, qh.api, nounProcessDefinition, in.ProcessDefinitionKey,
 			func(ctx context.Context, key int64) ([]search.ElementCount, error) {
-				counts, err := qh.api.view(ctx).DefinitionElements(ctx, key, q)
+				counts, err := qh.api.view(ctx).Statistics().DefinitionElements(ctx, key, q)
 				return counts, ignoreNotFound(err)
 			}, func(counts []search.ElementCount) *contract.ProcessDefinitionElementStatisticsQueryResult {
 				return &contract.ProcessDefinitionElementStatisticsQueryResult{Items: toElementCounts(counts)}
@@ -34,7 +34,7 @@ func (qh queryHandlers) registerElementStatistics(h *contract.Handlers) {
 	) (*contract.ProcessInstanceElementStatisticsQueryResult, error) {
 		return getByKey(ctx, qh.api, nounProcessInstance, in.ProcessInstanceKey,
 			func(ctx context.Context, key int64) ([]search.ElementCount, error) {
-				counts, err := qh.api.view(ctx).InstanceElements(ctx, key)
+				counts, err := qh.api.view(ctx).Statistics().InstanceElements(ctx, key)
 				return counts, ignoreNotFound(err)
 			}, func(counts []search.ElementCount) *contract.ProcessInstanceElementStatisticsQueryResult {
 				return &contract.ProcessInstanceElementStatisticsQueryResult{Items: toElementCounts(counts)}
@@ -55,7 +55,8 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 	h.GetProcessDefinitionInstanceStatistics = func(
 		ctx context.Context, in *contract.GetProcessDefinitionInstanceStatisticsInput,
 	) (*contract.ProcessDefinitionInstanceStatisticsQueryResult, error) {
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).ActiveByProcess, definitionCountComparators,
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Statistics().ActiveByProcess,
+			definitionCountComparators,
 			func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceStatisticsResult {
 				return contract.ProcessDefinitionInstanceStatisticsResult{
 					ProcessDefinitionID:                 c.Definition.ID,
@@ -73,7 +74,7 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 	h.GetProcessInstanceStatisticsByError = func(
 		ctx context.Context, in *contract.GetProcessInstanceStatisticsByErrorInput,
 	) (*contract.IncidentProcessInstanceStatisticsByErrorQueryResult, error) {
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Errors, errorCountComparators,
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Statistics().Errors, errorCountComparators,
 			func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByErrorResult {
 				return contract.IncidentProcessInstanceStatisticsByErrorResult{
 					ErrorHashCode:                 c.Hash,
@@ -87,7 +88,7 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 		ctx context.Context, in *contract.GetProcessInstanceStatisticsByDefinitionInput,
 	) (*contract.IncidentProcessInstanceStatisticsByDefinitionQueryResult, error) {
 		read := func(ctx context.Context) ([]search.ErrorCount, error) {
-			return qh.api.view(ctx).ErrorsByDefinition(ctx, in.Body.Filter.ErrorHashCode)
+			return qh.api.view(ctx).Statistics().ErrorsByDefinition(ctx, in.Body.Filter.ErrorHashCode)
 		}
 		page, items, err := pageCounts(ctx, qh.api, &in.Body, read, errorCountComparators,
 			func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByDefinitionResult {
@@ -109,7 +110,7 @@ func (qh queryHandlers) countByVersion(
 ) (*contract.ProcessDefinitionInstanceVersionStatisticsQueryResult, error) {
 	requested := in.Body.Filter
 	read := func(ctx context.Context) ([]search.DefinitionCount, error) {
-		counts, err := qh.api.view(ctx).ActiveByVersion(ctx)
+		counts, err := qh.api.view(ctx).Statistics().ActiveByVersion(ctx)
 		return slices.DeleteFunc(counts, func(c search.DefinitionCount) bool {
 			return c.Definition.ID != requested.ProcessDefinitionID || c.TenantID != requested.TenantID.Or(c.TenantID)
 		}), err
@@ -138,7 +139,7 @@ func (qh queryHandlers) countSubscriptions(
 		return nil, err
 	}
 	defer cancel()
-	counts, err := qh.api.view(ctx).SubscriptionsByDefinition(ctx,
+	counts, err := qh.api.view(ctx).Statistics().SubscriptionsByDefinition(ctx,
 		search.Query{Conditions: search.FromRequest(&in.Body).Conditions})
 	if err != nil {
 		return nil, searchProblem(err)

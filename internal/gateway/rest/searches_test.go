@@ -121,6 +121,12 @@ func TestReads(t *testing.T) {
 	runCases(t, s, keys, readCases(t, "testdata/reads.txt"))
 }
 
+func TestAgentReads(t *testing.T) {
+	a := startAgent(open(t, cluster.Options{}, APIOptions{}))
+	keys := map[string]string{"agent": a.agent, "definition": a.must("GET", a.path, "").text("agentDefinitionKey")}
+	runCases(t, a.testServer, keys, readCases(t, "testdata/agent_reads.txt"))
+}
+
 func runCases(t *testing.T, s *testServer, keys map[string]string, cases []requestCase) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

@@ -164,21 +164,21 @@ func compareStatistics(t *testing.T, w *dataset, restricted, whole *View) {
 		slices.SortFunc(counts, func(a, b ErrorCount) int { return cmp.Compare(a.Definition.Key, b.Definition.Key) })
 		return counts, err
 	}
-	same("active by process", func(v *View) (any, error) { return v.ActiveByProcess(ctx) })
-	same("active by version", func(v *View) (any, error) { return v.ActiveByVersion(ctx) })
-	same("errors", func(v *View) (any, error) { return v.Errors(ctx) })
+	same("active by process", func(v *View) (any, error) { return v.Statistics().ActiveByProcess(ctx) })
+	same("active by version", func(v *View) (any, error) { return v.Statistics().ActiveByVersion(ctx) })
+	same("errors", func(v *View) (any, error) { return v.Statistics().Errors(ctx) })
 	same("errors by definition", func(v *View) (any, error) {
-		return byDefinition(v.ErrorsByDefinition(ctx, projection.MessageHash("a")))
+		return byDefinition(v.Statistics().ErrorsByDefinition(ctx, projection.MessageHash("a")))
 	})
 	same("subscriptions", func(v *View) (any, error) {
-		counts, err := v.SubscriptionsByDefinition(ctx, Query{})
+		counts, err := v.Statistics().SubscriptionsByDefinition(ctx, Query{})
 		slices.SortFunc(counts, func(a, b DefinitionCount) int { return cmp.Compare(a.Definition.Key, b.Definition.Key) })
 		return counts, err
 	})
 	for _, d := range w.definitions {
 		if _, err := whole.ProcessDefinition(ctx, d.Key); err == nil {
-			same("elements", func(v *View) (any, error) { return v.DefinitionElements(ctx, d.Key, Query{}) })
-		} else if _, err := restricted.DefinitionElements(ctx, d.Key, Query{}); err == nil {
+			same("elements", func(v *View) (any, error) { return v.Statistics().DefinitionElements(ctx, d.Key, Query{}) })
+		} else if _, err := restricted.Statistics().DefinitionElements(ctx, d.Key, Query{}); err == nil {
 			t.Errorf("the elements of %s are counted", d.ID)
 		}
 	}

@@ -46,8 +46,10 @@ var jobTypeField = requiredField("jobType", kindString, "m.type")
 
 // JobMetrics returns the non-empty groups of a window, sorted by the grouping value. incomplete means that some jobs
 // exceeded the limits on types and workers and were not counted.
-func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMetrics, incomplete bool, err error) {
-	if !v.access.Permissions[ReadJobMetric].All {
+func (st Statistics) JobMetrics(
+	ctx context.Context, q JobMetricsQuery,
+) (found []JobMetrics, incomplete bool, err error) {
+	if !st.view.access.Permissions[ReadJobMetric].All {
 		return nil, false, nil
 	}
 	by, largest := [...]string{"''", "m.type", "m.worker", fmt.Sprintf("m.slice * m.span / %d * %[1]d",
@@ -55,14 +57,14 @@ func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMe
 	for q.By == ByTime && q.Resolution%projection.Spans[largest].Minutes != 0 {
 		largest--
 	}
-	err = v.inTransaction(ctx, projection.Search, "reading job metrics", func(s *snapshot) error {
+	err = st.view.inTransaction(ctx, projection.Search, "reading job metrics", func(s *snapshot) error {
 		b := builder{}
 		b.WriteString("SELECT " + by + ", sum(m.created), sum(m.completed), sum(m.failed), max(m.created_at), " +
 			"max(m.completed_at), max(m.failed_at), count(DISTINCT nullif(m.worker, ''))")
 		if err := s.writeWindowSource(&b, "job_metric", q.Window, largest); err != nil {
 			return err
 		}
-		v.access.writeTenantFilter(&b)
+		st.view.access.writeTenantFilter(&b)
 		for _, c := range q.Conditions {
 			b.WriteString(" AND ")
 			if err := jobTypeField.writeCondition(&b, c); err != nil {
@@ -97,14 +99,14 @@ type UsageMetrics struct{ ProcessInstances, DecisionInstances, Assignees int64 }
 
 // UsageMetrics returns the usage in a window, in total and by tenant. An empty tenant selects all visible tenants. The
 // total counts an assignee once, even across tenants.
-func (v *View) UsageMetrics(
+func (st Statistics) UsageMetrics(
 	ctx context.Context, w Window, tenant string,
 ) (all UsageMetrics, tenants map[string]UsageMetrics, err error) {
 	tenants = map[string]UsageMetrics{}
-	if !v.access.Permissions[ReadUsageMetric].All {
+	if !st.view.access.Permissions[ReadUsageMetric].All {
 		return all, tenants, nil
 	}
-	err = v.inTransaction(ctx, projection.Search, "reading usage metrics", func(s *snapshot) error {
+	err = st.view.inTransaction(ctx, projection.Search, "reading usage metrics", func(s *snapshot) error {
 		for _, by := range [...]string{"''", "m.tenant"} {
 			b := builder{}
 			b.WriteString("SELECT " + by +
@@ -112,7 +114,7 @@ func (v *View) UsageMetrics(
 			if err := s.writeWindowSource(&b, "usage_metric", w, len(projection.Spans)-1); err != nil {
 				return err
 			}
-			v.access.writeTenantFilter(&b)
+			st.view.access.writeTenantFilter(&b)
 			if tenant != "" {
 				b.WriteString(" AND m.tenant = ")
 				b.param(tenant)
@@ -243,7 +245,7 @@ type JobError struct {
 
 // JobErrors returns the errors of a type's jobs that were last updated in a window, sorted by code and message.
 // Conditions may use errorCode and errorMessage. The errors are read from the jobs, so they expire with them.
-func (v *View) JobErrors(
+func (st Statistics) JobErrors(
 	ctx context.Context, w Window, jobType string, conditions []Condition,
 ) (found []JobError, err error) {
 	q := Query{
@@ -253,7 +255,7 @@ func (v *View) JobErrors(
 			{Field: "lastUpdateTime", Op: Lt, Values: []any{w.To}},
 		}, conditions...),
 	}
-	err = aggregate(ctx, v, jobs, q,
+	err = aggregate(ctx, st.view, jobs, q,
 		"SELECT ifnull(t.error_code, ''), ifnull(t.error_message, ''), count(DISTINCT t.worker) FROM job t",
 		" AND (error_message IS NOT NULL OR error_code IS NOT NULL) GROUP BY 1, 2 ORDER BY 1, 2",
 		func(scan func(...any) error) error {

@@ -66,7 +66,7 @@ func (s *metricsStore) feedMetrics(at int64, jobs ...record.JobMetrics) {
 
 func (s *metricsStore) created(q JobMetricsQuery) (sum int64, incomplete bool) {
 	s.t.Helper()
-	found, incomplete, err := NewReader(s.Store, 0).For(FullAccess()).JobMetrics(s.t.Context(), q)
+	found, incomplete, err := NewReader(s.Store, 0).For(FullAccess()).Statistics().JobMetrics(s.t.Context(), q)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func TestUsageMetricsTotalCoversAllTenants(t *testing.T) {
 		{TenantID: "a", ProcessInstances: 1, DecisionInstances: 10, Assignees: []string{"ada", "bob"}},
 		{TenantID: "b", ProcessInstances: 2, DecisionInstances: 20, Assignees: []string{"ada"}},
 	}})
-	total, tenants, err := v.UsageMetrics(t.Context(), Window{0, 2 * day}, "")
+	total, tenants, err := v.Statistics().UsageMetrics(t.Context(), Window{0, 2 * day}, "")
 	if want := (UsageMetrics{3, 30, 2}); err != nil || total != want {
 		t.Errorf("total %+v, %v; want %+v", total, err, want)
 	}

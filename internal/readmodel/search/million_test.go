@@ -465,10 +465,13 @@ func typicalQueries(r *View) []benchmarkQuery {
 		{"statistics by element, typical process", elementStatisticsQuery(r, firstKey+1+500)},
 		{"statistics by element, typical process, one day", elementStatisticsQuery(r, firstKey+1+500, day(50)...)},
 		{"statistics of all processes", func() (int64, error) {
-			all, err := r.ActiveByProcess(ctx)
+			all, err := r.Statistics().ActiveByProcess(ctx)
 			return int64(len(all)), err
 		}},
-		{"statistics of errors", func() (int64, error) { all, err := r.Errors(ctx); return int64(len(all)), err }},
+		{"statistics of errors", func() (int64, error) {
+			all, err := r.Statistics().Errors(ctx)
+			return int64(len(all)), err
+		}},
 		{"instances, variable like (free text)", instances(nil, Condition{
 			Field:  "variables",
 			Name:   "orderId",
@@ -527,7 +530,7 @@ func restrictedQueries(r *Reader) (queries []benchmarkQuery) {
 
 func elementStatisticsQuery(r *View, definition int64, conditions ...Condition) func() (int64, error) {
 	return func() (int64, error) {
-		all, err := r.DefinitionElements(context.Background(), definition, Query{Conditions: conditions})
+		all, err := r.Statistics().DefinitionElements(context.Background(), definition, Query{Conditions: conditions})
 		total := int64(0)
 		for _, c := range all {
 			total += c.Active + c.Canceled + c.Completed + c.Incidents

@@ -192,14 +192,14 @@ func TestStatistics(t *testing.T) {
 	isActive := map[int64]bool{}
 	for _, p := range w.instances {
 		isActive[p.Key] = p.State == "ACTIVE"
-		got, err := r.InstanceElements(ctx, p.Key)
+		got, err := r.Statistics().InstanceElements(ctx, p.Key)
 		if want := w.countElements(func(e record.ElementInstance) bool { return e.ProcessInstance == p.Key }); err != nil ||
 			!reflect.DeepEqual(got, want) {
 			t.Errorf("elements of instance %d: %v, %v; want %v", p.Key, got, err, want)
 		}
 	}
 	versions := map[int64]DefinitionCount{}
-	byVersion, err := r.ActiveByVersion(ctx)
+	byVersion, err := r.Statistics().ActiveByVersion(ctx)
 	if err != nil || len(byVersion) != len(w.definitions) {
 		t.Fatalf("by version: %v, %v", byVersion, err)
 	}
@@ -207,12 +207,12 @@ func TestStatistics(t *testing.T) {
 		versions[c.Definition.Key] = c
 	}
 	for _, d := range w.definitions {
-		all, err := r.DefinitionElements(ctx, d.Key, Query{})
+		all, err := r.Statistics().DefinitionElements(ctx, d.Key, Query{})
 		if want := w.countElements(func(e record.ElementInstance) bool { return e.DefinitionKey == d.Key }); err != nil ||
 			!reflect.DeepEqual(all, want) {
 			t.Errorf("elements of %d: %v, %v; want %v", d.Key, all, err, want)
 		}
-		some, err := r.DefinitionElements(ctx, d.Key, active)
+		some, err := r.Statistics().DefinitionElements(ctx, d.Key, active)
 		if want := w.countElements(func(e record.ElementInstance) bool {
 			return e.DefinitionKey == d.Key && isActive[e.ProcessInstance]
 		}); err != nil || !reflect.DeepEqual(some, want) {
@@ -227,7 +227,7 @@ func TestStatistics(t *testing.T) {
 			t.Errorf("active instances of %d: %+v, want %d and %d", d.Key, c, len(failed), len(mine)-len(failed))
 		}
 	}
-	byProcess, err := r.ActiveByProcess(ctx)
+	byProcess, err := r.Statistics().ActiveByProcess(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -238,12 +238,12 @@ func TestStatistics(t *testing.T) {
 	if sum != int64(len(w.definitions)) {
 		t.Errorf("by process: %+v", byProcess)
 	}
-	errs, err := r.Errors(ctx)
+	errs, err := r.Statistics().Errors(ctx)
 	if err != nil || len(errs) == 0 {
 		t.Fatalf("errors: %v, %v", errs, err)
 	}
 	for _, e := range errs {
-		of, err := r.ErrorsByDefinition(ctx, e.Hash)
+		of, err := r.Statistics().ErrorsByDefinition(ctx, e.Hash)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -255,7 +255,7 @@ func TestStatistics(t *testing.T) {
 			t.Errorf("error %q: %d instances, but %d by definition", e.Message, e.Instances, sum)
 		}
 	}
-	open, err := r.SubscriptionsByDefinition(ctx, Query{})
+	open, err := r.Statistics().SubscriptionsByDefinition(ctx, Query{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,19 +26,19 @@ type IncidentGroup struct {
 }
 
 // IncidentGroups groups the matching incidents by cause, largest group first.
-func (v *View) IncidentGroups(ctx context.Context, q Query) (groups []IncidentGroup, err error) {
+func (st Statistics) IncidentGroups(ctx context.Context, q Query) (groups []IncidentGroup, err error) {
 	// With exactly one min(), SQLite takes the other columns from the row that has the minimum.
 	const columns = `SELECT t.process, ifnull(e.definition,0), ifnull(e.element_id,''), ifnull(e.name,''),
 		(SELECT value FROM text WHERE id = t.error_type), count(*) AS n, count(DISTINCT t.process_instance),
 		count(DISTINCT t.hash), min(t.created_at), substr(ifnull(t.message,''),1,500) FROM incident t`
-	err = aggregate(ctx, v, incidents, q, columns+joinElement,
+	err = aggregate(ctx, st.view, incidents, q, columns+joinElement,
 		" GROUP BY t.process, e.element_id, t.error_type ORDER BY n DESC, 1, 3, 5", func(scan func(...any) error) error {
 			var g IncidentGroup
 			var process, definition int64
 			err := scan(&process, &definition, &g.ElementID, &g.ElementName, &g.ErrorType, &g.Incidents, &g.Instances,
 				&g.Messages, &g.OldestAt, &g.ErrorMessage)
-			owner := v.dict().Process(process)
-			g.ProcessID, g.TenantID, g.ProcessName = owner.ID, owner.Tenant, v.dict().Definition(definition).Name
+			owner := st.view.dict().Process(process)
+			g.ProcessID, g.TenantID, g.ProcessName = owner.ID, owner.Tenant, st.view.dict().Definition(definition).Name
 			groups = append(groups, g)
 			return err
 		})
@@ -54,14 +54,14 @@ type ElementDuration struct {
 
 // ElementDurations returns the median duration of each element in the matching process instances. A multi-instance
 // activity counts once per iteration.
-func (v *View) ElementDurations(ctx context.Context, q Query) (durations []ElementDuration, err error) {
+func (st Statistics) ElementDurations(ctx context.Context, q Query) (durations []ElementDuration, err error) {
 	const ranked = `SELECT id, n, avg(millis) FROM (SELECT e.element_id AS id, x.ended_at - x.started_at AS millis,
 		row_number() OVER (PARTITION BY e.element_id ORDER BY x.ended_at - x.started_at) AS position,
 		count(*) OVER (PARTITION BY e.element_id) AS n FROM (SELECT t.key FROM process_instance t`
 	middle := fmt.Sprintf(`) t%s WHERE x.state = %d AND x.type <> %d)
 		WHERE position IN ((n + 1) / 2, n / 2 + 1) GROUP BY id ORDER BY id`,
-		joinElementInstances, projection.TextCompleted, v.dict().Number("MULTI_INSTANCE_BODY"))
-	err = aggregate(ctx, v, processInstances, q, ranked, middle, func(scan func(...any) error) error {
+		joinElementInstances, projection.TextCompleted, st.view.dict().Number("MULTI_INSTANCE_BODY"))
+	err = aggregate(ctx, st.view, processInstances, q, ranked, middle, func(scan func(...any) error) error {
 		var d ElementDuration
 		err := scan(&d.ElementID, &d.Completed, &d.MedianMillis)
 		durations = append(durations, d)
@@ -79,16 +79,17 @@ type JobBacklog struct {
 }
 
 // JobBacklogs counts the matching unfinished jobs by type, most open jobs first.
-func (v *View) JobBacklogs(ctx context.Context, q Query) (backlogs []JobBacklog, err error) {
+func (st Statistics) JobBacklogs(ctx context.Context, q Query) (backlogs []JobBacklog, err error) {
 	q.Conditions = append(slices.Clip(q.Conditions), Condition{Field: "endTime", Op: Exists, Values: []any{false}},
 		Condition{Field: "state", Op: Neq, Values: []any{"ERROR_THROWN"}})
 	const columns = `SELECT (SELECT value FROM text WHERE id = t.type), sum(t.retries > 0), sum(t.retries <= 0),
 		min(t.created_at) FROM job t`
-	err = aggregate(ctx, v, jobs, q, columns, " GROUP BY t.type ORDER BY 2 DESC, 1", func(scan func(...any) error) error {
-		var b JobBacklog
-		err := scan(&b.Type, &b.Open, &b.NoRetries, &b.OldestAt)
-		backlogs = append(backlogs, b)
-		return err
-	})
+	err = aggregate(ctx, st.view, jobs, q, columns, " GROUP BY t.type ORDER BY 2 DESC, 1",
+		func(scan func(...any) error) error {
+			var b JobBacklog
+			err := scan(&b.Type, &b.Open, &b.NoRetries, &b.OldestAt)
+			backlogs = append(backlogs, b)
+			return err
+		})
 	return backlogs, err
 }

@@ -30,7 +30,7 @@ func TestElementStatisticsOfAPeriod(t *testing.T) {
 		}
 	}
 	count := func(definition int64, conditions ...Condition) []ElementCount {
-		counts, err := v.DefinitionElements(t.Context(), definition, Query{Conditions: conditions})
+		counts, err := v.Statistics().DefinitionElements(t.Context(), definition, Query{Conditions: conditions})
 		must(err)
 		return counts
 	}

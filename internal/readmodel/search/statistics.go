@@ -12,6 +12,12 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
+// Statistics computes aggregates over the rows that a view's caller may read.
+type Statistics struct{ view *View }
+
+// Statistics returns the aggregate queries of the view.
+func (v *View) Statistics() Statistics { return Statistics{v} }
+
 // ElementCount is the number of an element's instances by state. An active instance with an incident counts only under
 // Incidents.
 type ElementCount struct {
@@ -33,10 +39,10 @@ const joinElementInstances = " CROSS JOIN element_instance x ON x.process_instan
 
 // DefinitionElements counts the element instances in a definition's process instances that match the query. It ignores
 // sorting and paging, and returns ErrNotFound if the definition does not exist.
-func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Query) ([]ElementCount, error) {
-	d, err := v.unrestricted().ProcessDefinition(ctx, definitionKey)
+func (st Statistics) DefinitionElements(ctx context.Context, definitionKey int64, q Query) ([]ElementCount, error) {
+	d, err := st.view.unrestricted().ProcessDefinition(ctx, definitionKey)
 	if err == nil {
-		err = v.access.authorize(ReadProcessInstance, projection.ProcessDefinitions.Owner(d))
+		err = st.view.access.authorize(ReadProcessInstance, projection.ProcessDefinitions.Owner(d))
 	}
 	if err == nil {
 		err = q.validate()
@@ -45,13 +51,13 @@ func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Qu
 		return nil, err
 	}
 	if len(q.Conditions) == 0 && len(q.Or) == 0 {
-		return v.elementsFromCounters(definitionKey), nil
+		return st.elementsFromCounters(definitionKey), nil
 	}
 	filter := q
 	q.Conditions = append([]Condition{
 		{Field: "processDefinitionKey", Op: Eq, Values: []any{definitionKey}},
 	}, q.Conditions...)
-	pc := v.newPlanContext()
+	pc := st.view.newPlanContext()
 	pc.rows, pc.order = MaxTotal, anyOrder
 	where := builder{planContext: &pc}
 	if err := processInstances.writeWhere(&where, q, nil); err != nil {
@@ -64,14 +70,14 @@ func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Qu
 		b.write(concat(elementSums+"FROM process_instance t"+joinElementInstances, where.statement(),
 			" GROUP BY e.element_id ORDER BY e.element_id"))
 	}
-	return v.elementCounts(ctx, &b)
+	return st.elementCounts(ctx, &b)
 }
 
 // elementsFromCounters returns the unfiltered counts for the elements of a definition that have instances.
-func (v *View) elementsFromCounters(definitionKey int64) (counts []ElementCount) {
-	dict := v.dict()
+func (st Statistics) elementsFromCounters(definitionKey int64) (counts []ElementCount) {
+	dict := st.view.dict()
 	numbers := dict.ElementsOfDefinition(dict.DefinitionNumber(definitionKey))
-	v.reader.store.Count(func(c projection.Counts) {
+	st.view.reader.store.Count(func(c projection.Counts) {
 		for _, n := range numbers {
 			if count := c.Of(projection.ByElement, n); count.All() > 0 {
 				e, _ := dict.Element(n)
@@ -84,8 +90,8 @@ func (v *View) elementsFromCounters(definitionKey int64) (counts []ElementCount)
 }
 
 // InstanceElements counts the element instances of a process instance, or returns ErrNotFound.
-func (v *View) InstanceElements(ctx context.Context, processInstanceKey int64) ([]ElementCount, error) {
-	if _, err := v.ProcessInstance(ctx, processInstanceKey); err != nil {
+func (st Statistics) InstanceElements(ctx context.Context, processInstanceKey int64) ([]ElementCount, error) {
+	if _, err := st.view.ProcessInstance(ctx, processInstanceKey); err != nil {
 		return nil, err
 	}
 	var b builder
@@ -93,7 +99,7 @@ func (v *View) InstanceElements(ctx context.Context, processInstanceKey int64) (
 		"FROM element_instance x CROSS JOIN element e ON e.id = x.element WHERE x.process_instance = ")
 	b.param(processInstanceKey)
 	b.WriteString(" GROUP BY e.element_id ORDER BY e.element_id")
-	return v.elementCounts(ctx, &b)
+	return st.elementCounts(ctx, &b)
 }
 
 // SequenceFlows returns the distinct IDs of the sequence flows that a process instance took, in order of first use.
@@ -116,8 +122,8 @@ func (v *View) SequenceFlows(ctx context.Context, i *record.ProcessInstance) (fl
 	return flows, err
 }
 
-func (v *View) elementCounts(ctx context.Context, b *builder) (counts []ElementCount, err error) {
-	err = v.rows(ctx, projection.Search, "counting element instances", b, func(scan func(...any) error) error {
+func (st Statistics) elementCounts(ctx context.Context, b *builder) (counts []ElementCount, err error) {
+	err = st.view.rows(ctx, projection.Search, "counting element instances", b, func(scan func(...any) error) error {
 		var c ElementCount
 		err := scan(&c.ElementID, &c.Active, &c.Canceled, &c.Incidents, &c.Completed)
 		counts = append(counts, c)
@@ -138,8 +144,8 @@ type DefinitionCount struct {
 }
 
 // ActiveByProcess counts active process instances by process ID and tenant. Definition is the latest version.
-func (v *View) ActiveByProcess(ctx context.Context) ([]DefinitionCount, error) {
-	versions, err := v.ActiveByVersion(ctx)
+func (st Statistics) ActiveByProcess(ctx context.Context) ([]DefinitionCount, error) {
+	versions, err := st.ActiveByVersion(ctx)
 	var counts []DefinitionCount
 	for _, c := range versions { // the versions of a process are adjacent and ascending
 		if n := len(counts); n > 0 && counts[n-1].Definition.ID == c.Definition.ID && counts[n-1].TenantID == c.TenantID {
@@ -155,8 +161,8 @@ func (v *View) ActiveByProcess(ctx context.Context) ([]DefinitionCount, error) {
 
 // ActiveByVersion counts active process instances by definition, sorted by process ID, tenant and version. It includes
 // definitions without active instances.
-func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
-	pc := v.newPlanContext()
+func (st Statistics) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
+	pc := st.view.newPlanContext()
 	where := builder{planContext: &pc}
 	if err := definitionsWithReadableInstances.writeWhere(&where, Query{}, nil); err != nil {
 		return nil, err
@@ -165,12 +171,12 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 	// one row is faster than thousands
 	b.WriteString("SELECT " + sqlite.AggregateIntegers("t.key") + " FROM process_definition t" + where.String())
 	var keys []int64
-	err := v.rows(ctx, projection.Search, "counting process instances", &b, func(scan func(...any) error) error {
+	err := st.view.rows(ctx, projection.Search, "counting process instances", &b, func(scan func(...any) error) error {
 		return scan((*sqlite.IntegerList)(&keys))
 	})
-	dict := v.dict()
+	dict := st.view.dict()
 	counts := make([]DefinitionCount, len(keys))
-	v.reader.store.Count(func(c projection.Counts) {
+	st.view.reader.store.Count(func(c projection.Counts) {
 		for i, key := range keys {
 			n := dict.DefinitionNumber(key)
 			count := c.Of(projection.ByDefinition, n)
@@ -195,17 +201,17 @@ var definitionsWithReadableInstances = newEntity("process definitions", projecti
 	byProcess(ReadProcessInstance))
 
 // SubscriptionsByDefinition counts the matching open message subscriptions by definition and tenant.
-func (v *View) SubscriptionsByDefinition(ctx context.Context, q Query) (counts []DefinitionCount, err error) {
+func (st Statistics) SubscriptionsByDefinition(ctx context.Context, q Query) (counts []DefinitionCount, err error) {
 	q.Conditions = append([]Condition{
 		{Field: "messageSubscriptionState", Op: Eq, Values: []any{"CREATED"}},
 	}, q.Conditions...)
-	err = aggregate(ctx, v, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT "+
+	err = aggregate(ctx, st.view, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT "+
 		"t.process_instance) FROM message_subscription t CROSS JOIN element e ON e.id = t.element",
 		" GROUP BY e.definition, t.process ORDER BY e.definition, t.process", func(scan func(...any) error) error {
 			var c DefinitionCount
 			var definition, process int64
 			err := scan(&definition, &process, &c.Subscriptions, &c.WithSubscription)
-			c.Definition, c.TenantID = v.dict().Definition(definition), v.dict().Process(process).Tenant
+			c.Definition, c.TenantID = st.view.dict().Definition(definition), st.view.dict().Process(process).Tenant
 			counts = append(counts, c)
 			return err
 		})
@@ -225,10 +231,10 @@ type ErrorCount struct {
 var activeIncidents = Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"ACTIVE"}}}}
 
 // Errors counts process instances by the message of their active incidents, most first.
-func (v *View) Errors(ctx context.Context) (counts []ErrorCount, err error) {
+func (st Statistics) Errors(ctx context.Context) (counts []ErrorCount, err error) {
 	message := fmt.Sprintf("(SELECT m.message FROM incident m WHERE m.hash = g.hash AND m.state = %d LIMIT 1)",
 		projection.TextActive)
-	err = aggregate(ctx, v, incidents, activeIncidents, "SELECT g.hash, ifnull("+message+
+	err = aggregate(ctx, st.view, incidents, activeIncidents, "SELECT g.hash, ifnull("+message+
 		",''), g.n FROM (SELECT t.hash, count(DISTINCT t.process_instance) AS n FROM incident t",
 		" GROUP BY t.hash) g ORDER BY 3 DESC, 2", func(scan func(...any) error) error {
 			var c ErrorCount
@@ -240,15 +246,15 @@ func (v *View) Errors(ctx context.Context) (counts []ErrorCount, err error) {
 }
 
 // ErrorsByDefinition counts process instances that have an active incident with a message of that hash, by definition.
-func (v *View) ErrorsByDefinition(ctx context.Context, hash int32) (counts []ErrorCount, err error) {
-	err = aggregate(ctx, v, incidents, activeIncidents, "SELECT e.definition, t.process, count(DISTINCT "+
+func (st Statistics) ErrorsByDefinition(ctx context.Context, hash int32) (counts []ErrorCount, err error) {
+	err = aggregate(ctx, st.view, incidents, activeIncidents, "SELECT e.definition, t.process, count(DISTINCT "+
 		"t.process_instance) AS n FROM incident t CROSS JOIN element e ON e.id = t.element",
 		fmt.Sprintf(" AND t.hash = %d GROUP BY e.definition, t.process ORDER BY n DESC, e.definition", hash),
 		func(scan func(...any) error) error {
 			c := ErrorCount{Hash: hash}
 			var definition, process int64
 			err := scan(&definition, &process, &c.Instances)
-			c.Definition, c.TenantID = v.dict().Definition(definition), v.dict().Process(process).Tenant
+			c.Definition, c.TenantID = st.view.dict().Definition(definition), st.view.dict().Process(process).Tenant
 			counts = append(counts, c)
 			return err
 		})
