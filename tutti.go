@@ -102,6 +102,11 @@ type Options struct {
 	// DocumentStore names the store for requests that do not select one. The default is "local".
 	DocumentStore string
 
+	// Secrets provides the values of camunda.secrets.NAME to job workers and to API callers with the permission REVEAL.
+	Secrets SecretStore
+	// JobOnlySecrets provides further secrets to job workers. The API does not list or reveal them.
+	JobOnlySecrets SecretStore
+
 	// Traces, if set, exports a span for each finished process instance, element, job and incident. Close it after closing
 	// the cluster.
 	Traces *TraceExporter
@@ -271,6 +276,8 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		Protected:       o.Protected,
 		Tenants:         o.Tenants,
 		Provider:        c.provider,
+		Secrets:         o.Secrets,
+		JobOnlySecrets:  o.JobOnlySecrets,
 		Maintenance:     c.maintenance,
 		Logger:          o.Logger,
 	})

@@ -182,6 +182,9 @@ func (b *builder) mappings(n *node, name string) []Mapping {
 			Source:    source(c, "source", c.attr("source"), f),
 			RawTarget: c.attr("target"),
 		}
+		if name == "input" {
+			b.checkSecretReferences(c, m.Source)
+		}
 		switch {
 		case m.RawTarget == "":
 			b.addf(c, "target must be present and not empty")

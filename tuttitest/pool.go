@@ -26,6 +26,7 @@ type pooledCluster struct {
 	*tutti.Cluster
 	partitions int
 	used       int
+	secrets    *secretStore
 }
 
 func leaseCluster(partitions int) (*pooledCluster, error) {
@@ -39,16 +40,20 @@ func leaseCluster(partitions int) (*pooledCluster, error) {
 		return l, nil
 	}
 	pool.Unlock()
-	c, err := tutti.Open(tutti.Options{Partitions: partitions, Logger: slog.New(slog.DiscardHandler), Version: "test"})
+	secrets := &secretStore{}
+	c, err := tutti.Open(tutti.Options{
+		Partitions: partitions, Logger: slog.New(slog.DiscardHandler), Version: "test", Secrets: secrets,
+	})
 	if err != nil {
 		return nil, err
 	}
-	return &pooledCluster{c, partitions, 1}, nil
+	return &pooledCluster{c, partitions, 1, secrets}, nil
 }
 
 // release purges the cluster and returns it to the pool. It closes the cluster instead if the reuse limit is reached,
 // the pool is full or purging fails.
 func (l *pooledCluster) release(ctx context.Context) error {
+	l.secrets.values.Clear()
 	if l.used < testsPerCluster {
 		if err := l.Reset(ctx); err != nil {
 			return errors.Join(err, l.Close(ctx))

@@ -59,6 +59,7 @@ func (jp *jobPoller) activateJobs(
 func (jp *jobPoller) returnJobs(jobs []engine.ActivatedJob) {
 	byPartition := map[int32][]engine.ActivatedJob{}
 	for _, j := range jobs {
+		j.Variables = nil // they may contain the values of secrets
 		n := engine.PartitionOf(j.Key)
 		byPartition[n] = append(byPartition[n], j)
 	}

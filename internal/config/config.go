@@ -76,6 +76,7 @@ type Config struct {
 	GatewayDocumentOrder bool // exclusive gateways take the first true flow instead of the last
 
 	Connectors Connectors
+	Secrets    Secrets
 
 	DocumentStore  string                   // name of the default store
 	DocumentStores map[string]DocumentStore // additional stores by name

@@ -346,10 +346,10 @@ func TestSettingsTableIsComplete(t *testing.T) {
 		}
 	}
 	fields := -1 // TLS.Off is set only by a Camunda 8 alias
-	for _, group := range []any{Config{}, OIDC{}, TLS{}, Connectors{}} {
+	for _, group := range []any{Config{}, OIDC{}, TLS{}, Connectors{}, Secrets{}} {
 		fields += reflect.TypeOf(group).NumField()
 	}
-	if fields -= 6; fields != len(settings) { // the three groups themselves, Initial, GlobalListeners and DocumentStores
+	if fields -= 7; fields != len(settings) { // the four groups themselves, Initial, GlobalListeners and DocumentStores
 		t.Errorf("Config has %d fields and the table %d rows", fields, len(settings))
 	}
 }

@@ -8,13 +8,15 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"github.com/tutti-io/tutti/client"
+	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
 // Options configures the connector runtime.
 type Options struct {
 	Cluster *client.Client // needs the permissions of the connectors role
-	Secrets Secrets
+	Secrets secretstore.Store
 	Egress  EgressPolicy
+	Proxies Proxies
 	Limit   int64 // maximum bytes of a response or webhook body; defaults to 4 MiB
 	Logger  *slog.Logger
 }
@@ -37,7 +39,10 @@ func Start(o Options) (*Connectors, error) {
 	if o.Logger == nil {
 		o.Logger = slog.Default()
 	}
-	x := newHTTPSender(&o.Egress, o.Limit)
+	if o.Secrets == nil {
+		o.Secrets = secretstore.Map{}
+	}
+	x := newHTTPSender(newProxyRouter(&o.Egress, o.Proxies), o.Limit)
 	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, models: &inputCache{cluster: o.Cluster}, sender: x}
 	in := &webhookHandler{
 		cluster:  o.Cluster,

@@ -94,6 +94,24 @@ func (e *blockedError) Error() string {
 	return fmt.Sprintf("connectors may not connect to %s: %s", e.host, e.reason)
 }
 
+// dependsOnAddress reports whether the allowlist or denylist needs the address of host to decide.
+func (r *EgressPolicy) dependsOnAddress(host string) bool {
+	return r.Allow.hasAddressRules() && !r.Allow.hasName(host) || r.Deny.hasAddressRules()
+}
+
+func (h Hosts) hasAddressRules() bool { return len(h.networks) > 0 || h.public }
+
+// checkName returns a *blockedError if the policy forbids connecting to host at any address.
+func (r *EgressPolicy) checkName(host string) error {
+	switch {
+	case r.Deny.hasName(host):
+		return &blockedError{host, "the host is in tutti.connectors.deny"}
+	case !r.Allow.empty() && !r.Allow.hasAddressRules() && !r.Allow.hasName(host):
+		return &blockedError{host, "the host is not in tutti.connectors.allow"}
+	}
+	return nil
+}
+
 // check returns a *blockedError if the policy forbids connecting to host at the resolved address.
 func (r *EgressPolicy) check(host string, to netip.AddrPort) error {
 	address := to.Addr().Unmap().WithZone("")

@@ -13,10 +13,11 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/connector"
+	"github.com/tutti-io/tutti/internal/secretstore"
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-var secrets = connector.Secrets{"TOKEN": "hunter2 & co", "PATH": "a/b", "KEY": "k-4711", "QUOTED": `"\`}
+var secrets = secretstore.Map{"TOKEN": "hunter2 & co", "PATH": "a/b", "KEY": "k-4711", "QUOTED": `"\`}
 
 // fixture is a test engine with a connector runtime.
 type fixture struct {
@@ -27,6 +28,9 @@ type fixture struct {
 func open(t *testing.T, change func(*connector.Options)) *fixture {
 	t.Helper()
 	c := tuttitest.New(t)
+	for name, value := range secrets {
+		c.SetSecret(name, value)
+	}
 	o := connector.Options{Cluster: c.Client(), Secrets: secrets, Limit: 64 << 10, Logger: slog.New(slog.DiscardHandler)}
 	if change != nil {
 		change(&o)

@@ -18,6 +18,7 @@ import (
 
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
 // Path is the URL prefix of webhooks. The model's inbound.context property is the rest of the path.
@@ -31,7 +32,7 @@ const (
 // webhookHandler is the HTTP handler for all webhooks.
 type webhookHandler struct {
 	cluster  *client.Client
-	secrets  Secrets
+	secrets  secretstore.Store
 	webhooks *webhookRegistry
 	limit    int64
 	inFlight *semaphore.Weighted

@@ -10,17 +10,19 @@ import (
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/secret"
+	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
 // secretResolver substitutes secrets for one job or webhook request, and remembers them in order to redact them from
 // errors and variables.
 //
-// The engine does not resolve secrets, so a job's inputs contain references such as {{secrets.NAME}}. A reference must
+// A job arrives with the values of camunda.secrets.NAME, but still contains {{secrets.NAME}}. Such a reference must
 // be resolved only if it comes from the model, never if it comes from a variable. For a static input, the job's value
 // must equal the model's. For an expression, the model's references are replaced with random markers and the expression
 // is evaluated again: only markers in that result are resolved.
 type secretResolver struct {
-	secrets   Secrets
+	secrets   secretstore.Store
 	sensitive []string // values to redact, longest first
 }
 
@@ -46,9 +48,9 @@ func (sr *secretResolver) redact(text string) string {
 	return text
 }
 
-// resolve substitutes all secret references in a string from the model.
+// resolve substitutes all secret references in a static webhook property.
 func (sr *secretResolver) resolve(text string) (string, error) {
-	return sr.replaceReferences(text, func(_, value string) string { return value })
+	return sr.replaceReferences(text, true, func(_, value string) string { return value })
 }
 
 // resolveInputs returns the values of the input mappings, taken from the job's variables, with secrets substituted.
@@ -66,7 +68,7 @@ func (sr *secretResolver) resolveInputs(mappings []bpmn.Mapping, variables feel.
 		}
 		inputs, scope = withPath(inputs, m.Target, marked), withPath(scope, m.Target, marked)
 	}
-	return mapStrings(inputs, markers.toSecrets), nil
+	return mapStrings(inputs, markers.toSecrets), sr.markClusterVariableSecrets(mappings, inputs)
 }
 
 // markInput returns an input's value with a marker in place of each reference that comes from the model. given is the
@@ -75,9 +77,14 @@ func (sr *secretResolver) markInput(m bpmn.Mapping, given, scope feel.Value, mar
 	if text, _ := given.AsString(); m.Source.Static && text != m.Source.Source {
 		return given, nil // the variable was overwritten after the mapping was applied
 	}
-	source, err := sr.replaceReferences(m.Source.Source, markers.add)
+	source, err := sr.replaceReferences(m.Source.Source, false, markers.add)
 	if err != nil {
 		return given, err
+	}
+	vars := feel.VariablesOf(scope)
+	if m.Source.Parsed != nil {
+		// The gateway has resolved the secrets that the input needs, so a missing one belongs to an unused branch.
+		vars, _ = sr.withSecretContext(m.Source.Parsed, vars)
 	}
 	hasReferences := source != m.Source.Source
 	switch {
@@ -86,7 +93,7 @@ func (sr *secretResolver) markInput(m bpmn.Mapping, given, scope feel.Value, mar
 	case m.Source.Static || len(*markers) == 0:
 		return given, nil
 	}
-	marked, err := evaluate(source, feel.VariablesOf(scope))
+	marked, err := evaluate(source, vars)
 	if !hasReferences && (err != nil || !markers.occurIn(marked)) {
 		return given, nil // the expression does not pass on an earlier input's secret
 	}
@@ -99,38 +106,46 @@ func (sr *secretResolver) markInput(m bpmn.Mapping, given, scope feel.Value, mar
 // stringEscaper escapes a value for a FEEL string literal.
 var stringEscaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\r", `\r`, "\t", `\t`)
 
-// evaluateWithSecrets substitutes secrets in an expression and evaluates it. References must be inside string literals.
-// This is checked first with a placeholder, so that a syntax error cannot reveal a secret.
+// evaluateWithSecrets substitutes secrets in an expression and evaluates it. {{secrets.NAME}} must be inside a string
+// literal. This is checked first with a placeholder, so that a syntax error cannot reveal a secret.
 func (sr *secretResolver) evaluateWithSecrets(source string, vars feel.Variables) (feel.Value, error) {
-	marked, err := sr.replaceReferences(source, func(_, _ string) string { return "#" })
-	if err != nil || marked == source {
-		return evaluateIfNoError(err, source, vars)
-	}
-	if _, err := feel.Parse(marked); err != nil {
-		return feel.Null, fmt.Errorf(
-			"expected an expression with its secrets between quotes, such as \"{{secrets.NAME}}\", found another one: %w", err)
-	}
-	filled, err := sr.replaceReferences(source, func(_, value string) string { return stringEscaper.Replace(value) })
-	return evaluateIfNoError(err, filled, vars)
-}
-
-func evaluateIfNoError(err error, source string, vars feel.Variables) (feel.Value, error) {
+	marked, err := sr.replaceReferences(source, false, func(_, _ string) string { return "#" })
 	if err != nil {
 		return feel.Null, err
 	}
-	return evaluate(source, vars)
+	parsed, err := feel.Parse(marked)
+	if err != nil && marked == source {
+		return feel.Null, err
+	}
+	if err != nil {
+		return feel.Null, fmt.Errorf(
+			"expected an expression with its secrets between quotes, such as \"{{secrets.NAME}}\", found another one: %w", err)
+	}
+	if reference := secret.FindInText(parsed.StringLiterals()...); reference != "" {
+		return feel.Null, fmt.Errorf("the secret reference %s is in a string literal: move it out of the quotes", reference)
+	}
+	if vars, err = sr.withSecretContext(parsed, vars); err != nil {
+		return feel.Null, err
+	}
+	filled, err := sr.replaceReferences(source, false,
+		func(_, value string) string { return stringEscaper.Replace(value) })
+	if err != nil {
+		return feel.Null, err
+	}
+	return evaluate(filled, vars)
 }
 
 // replaceReferences replaces each secret reference with the result of by, and marks the secrets as sensitive.
-func (sr *secretResolver) replaceReferences(text string, by func(reference, value string) string) (string, error) {
+func (sr *secretResolver) replaceReferences(
+	text string, isStaticProperty bool, by func(reference, value string) string,
+) (string, error) {
 	var out strings.Builder
 	done := 0
-	for _, n := range sr.secrets.findReferences(text) {
-		value, ok := sr.secrets[n.name]
-		if !ok {
-			return "", unknownSecret(n.name)
+	for _, n := range sr.findReferences(text, isStaticProperty) {
+		value, err := sr.lookup(n.name)
+		if err != nil {
+			return "", err
 		}
-		sr.markSensitive(value)
 		out.WriteString(text[done:n.from] + by(text[n.from:n.to], value))
 		done = n.to
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -21,16 +22,23 @@ type httpSender struct {
 	limit int64 // maximum bytes of a response body
 }
 
-func newHTTPSender(egress *EgressPolicy, limit int64) *httpSender {
-	return &httpSender{limit: limit, http: &http.Client{CheckRedirect: checkRedirect, Transport: &http.Transport{
-		DialContext:            egress.dial,
+func newHTTPSender(transport http.RoundTripper, limit int64) *httpSender {
+	return &httpSender{limit: limit, http: &http.Client{CheckRedirect: checkRedirect, Transport: transport}}
+}
+
+// maxHeaderBytes bounds the headers of a response.
+const maxHeaderBytes = 256 << 10
+
+func newTransport(dial func(ctx context.Context, network, address string) (net.Conn, error)) *http.Transport {
+	return &http.Transport{
+		DialContext:            dial,
 		ForceAttemptHTTP2:      true,
 		MaxIdleConns:           100,
 		MaxIdleConnsPerHost:    8,
 		IdleConnTimeout:        time.Minute,
 		TLSHandshakeTimeout:    defaultTimeout,
-		MaxResponseHeaderBytes: 256 << 10,
-	}}}
+		MaxResponseHeaderBytes: maxHeaderBytes,
+	}
 }
 
 const maxRedirects = 10

@@ -9,6 +9,7 @@ import (
 
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
 // JobType is the job type of the HTTP connector.
@@ -20,7 +21,7 @@ const concurrency = 32
 // httpWorker handles the jobs of the HTTP connector.
 type httpWorker struct {
 	cluster *client.Client
-	secrets Secrets
+	secrets secretstore.Store
 	models  *inputCache
 	sender  *httpSender
 }

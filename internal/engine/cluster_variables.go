@@ -1,30 +1,36 @@
 package engine
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // maxCachedTenants bounds the cache of cluster variable contexts.
 const maxCachedTenants = 64
 
-// clusterVariables returns the value of camunda.vars for a tenant. It is cached until the next change.
-func (gs *Globals) clusterVariables(tenant string) feel.Value {
+// ClusterVariableContext holds the cluster variables that are visible in one tenant.
+type ClusterVariableContext struct {
+	all         feel.Value // the value of camunda.vars
+	withSecrets feel.Value // the same structure with only the variables of kind SECRET_REFERENCE
+}
+
+// clusterVariables returns the cluster variables of a tenant. They are cached until the next change.
+func (gs *Globals) clusterVariables(tenant string) ClusterVariableContext {
 	if v, ok := gs.tx.engine.clusterVariables[tenant]; ok {
 		return v
 	}
-	all, own := map[string][]byte{}, map[string][]byte{}
-	gs.tx.State.EachClusterVariable("", func(name string, v *state.ClusterVariable) bool {
-		all[name] = v.Value
-		return true
-	})
-	gs.tx.State.EachClusterVariable(tenant, func(name string, v *state.ClusterVariable) bool {
-		own[name] = v.Value
-		return true
-	})
-	v := ClusterVariableContext(all, own)
+	var visible []*record.ClusterVariable
+	for _, scope := range []string{"", tenant} {
+		gs.tx.State.EachClusterVariable(scope, func(name string, v *state.ClusterVariable) bool {
+			visible = append(visible, v.Record(scope, name))
+			return true
+		})
+	}
+	v := NewClusterVariableContext(visible)
 	if len(gs.tx.engine.clusterVariables) >= maxCachedTenants {
 		clear(gs.tx.engine.clusterVariables)
 	}
@@ -32,29 +38,37 @@ func (gs *Globals) clusterVariables(tenant string) feel.Value {
 	return v
 }
 
-// ClusterVariableContext builds the value of camunda.vars from global and tenant variables given as JSON. Its entry
-// env merges the entries cluster and tenant, with the tenant's variables taking precedence.
-func ClusterVariableContext(all, own map[string][]byte) feel.Value {
-	merged := map[string][]byte{}
-	for _, scope := range []map[string][]byte{all, own} {
-		for name, value := range scope {
-			merged[name] = value
+// NewClusterVariableContext builds camunda.vars from the global variables and those of one tenant. Its entry env merges
+// the entries cluster and tenant, with the tenant's variables taking precedence.
+func NewClusterVariableContext(visible []*record.ClusterVariable) ClusterVariableContext {
+	global, tenant := map[string]*record.ClusterVariable{}, map[string]*record.ClusterVariable{}
+	for _, v := range visible {
+		if v.TenantID == "" {
+			global[v.Name] = v
+		} else {
+			tenant[v.Name] = v
 		}
 	}
-	return feel.NewContext(feel.Entry{Key: "cluster", Value: contextOf(all)},
-		feel.Entry{Key: "tenant", Value: contextOf(own)},
-		feel.Entry{Key: "env", Value: contextOf(merged)})
+	merged := maps.Clone(global)
+	maps.Copy(merged, tenant)
+	c := ClusterVariableContext{feel.NewContext(), feel.NewContext()}
+	c.addScope("cluster", global)
+	c.addScope("tenant", tenant)
+	c.addScope("env", merged)
+	return c
 }
 
-func contextOf(values map[string][]byte) feel.Value {
-	names := make([]string, 0, len(values))
-	for name := range values {
-		names = append(names, name)
+func (c *ClusterVariableContext) addScope(scope string, variables map[string]*record.ClusterVariable) {
+	var all, withSecrets []feel.Entry
+	for _, name := range slices.Sorted(maps.Keys(variables)) {
+		entry := feel.Entry{Key: name, Value: feel.TrustedJSON(variables[name].Value)}
+		all = append(all, entry)
+		if variables[name].HasSecrets {
+			withSecrets = append(withSecrets, entry)
+		}
 	}
-	slices.Sort(names)
-	entries := make([]feel.Entry, len(names))
-	for i, name := range names {
-		entries[i] = feel.Entry{Key: name, Value: feel.TrustedJSON(values[name])}
+	c.all = c.all.With(scope, feel.NewContext(all...))
+	if len(withSecrets) > 0 {
+		c.withSecrets = c.withSecrets.With(scope, feel.NewContext(withSecrets...))
 	}
-	return feel.NewContext(entries...)
 }

@@ -6,10 +6,11 @@ import (
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/secret"
 )
 
-// maxActivationBytes bounds the variables in one response to ActivateJobs.
-const maxActivationBytes = 4 << 20
+// MaxActivationBytes bounds the variables in one response to ActivateJobs.
+const MaxActivationBytes = 4 << 20
 
 // ActivateJobs locks up to Max jobs for a worker until the timeout passes. The response is an *Activated.
 type ActivateJobs struct {
@@ -46,8 +47,9 @@ func (c *ActivateJobs) Queues() (queues []JobQueue) {
 // ActivatedJob is a job with the data that its worker receives.
 type ActivatedJob struct {
 	*record.Job
-	Variables []byte        // JSON object
-	UserTask  *ListenerTask // set for task listener jobs
+	Variables []byte           // JSON object
+	UserTask  *ListenerTask    // set for task listener jobs
+	Secrets   []secret.Binding // placeholders in Variables, which the gateway substitutes
 }
 
 // Activated is the response to ActivateJobs.
@@ -136,16 +138,17 @@ func (h *activationBuilder) add(tx *Tx, j *record.Job) bool {
 		vars = MergeObjects(vars, transitionVars.only(h.Fetch))
 		size = len(vars)
 	}
-	if size > maxActivationBytes {
+	if size > MaxActivationBytes {
 		h.oversizedBytes += size
 		tx.Jobs.withholdOversized(j, size)
 		return true
 	}
-	if h.bytes += size; h.bytes > maxActivationBytes {
+	if h.bytes += size; h.bytes > MaxActivationBytes {
 		return false
 	}
 	tx.Jobs.activate(j, h.ActivateJobs)
-	h.out.Jobs = append(h.out.Jobs, ActivatedJob{Job: j, Variables: vars, UserTask: task})
+	h.out.Jobs = append(h.out.Jobs,
+		ActivatedJob{Job: j, Variables: vars, UserTask: task, Secrets: tx.Jobs.secretBindings(j)})
 	return true
 }
 
@@ -178,15 +181,19 @@ func (js *Jobs) activate(j *record.Job, c *ActivateJobs) {
 	scheduleDue(js.tx, state.Due{At: j.Deadline, Kind: state.DueJob, Key: j.Key})
 }
 
-// withholdOversized raises an incident for a job whose variables exceed maxActivationBytes.
+// withholdOversized raises an incident for a job whose variables exceed MaxActivationBytes.
 func (js *Jobs) withholdOversized(j *record.Job, size int) {
-	n := js.tx.Instances.Node(j.ElementInstance)
-	js.tx.State.RemoveActivatable(j)
-	j.State, j.RetryAt, j.Withheld, j.UpdatedAt = jobFailed, 0, true, js.tx.now
-	js.tx.State.PutJob(j)
-	js.tx.Emit(j)
-	js.tx.Incidents.Raise(n, &Failure{Type: messageSizeExceeded, Job: j.Key, Message: fmt.Sprintf(
+	js.withhold(j, messageSizeExceeded, fmt.Sprintf(
 		"Job %d cannot be activated: its variables take at least %d bytes, and a response is limited to %d. "+
 			"Make the variables smaller, or let the worker fetch only what it needs, and resolve the incident.",
-		j.Key, size, maxActivationBytes)})
+		j.Key, size, MaxActivationBytes))
+}
+
+// withhold raises an incident for a job that cannot be delivered, and keeps the job from workers until it is resolved.
+func (js *Jobs) withhold(j *record.Job, errorType, message string) {
+	js.unindex(j)
+	j.State, j.RetryAt, j.Activated, j.Withheld, j.UpdatedAt = jobFailed, 0, false, true, js.tx.now
+	js.tx.State.PutJob(j)
+	js.tx.Emit(j)
+	js.tx.Incidents.Raise(js.tx.Instances.Node(j.ElementInstance), &Failure{Type: errorType, Job: j.Key, Message: message})
 }

@@ -51,7 +51,7 @@ type Engine struct {
 	models           modelCache[*Model]                // by process definition key
 	decisions        modelCache[*dmn.Requirements]     // by resource key
 	latestVersions   map[string]int64                  // definition key by tenant and process id
-	clusterVariables map[string]feel.Value             // value of camunda.vars by tenant
+	clusterVariables map[string]ClusterVariableContext // value of camunda.vars by tenant
 	directory        *identity.Directory               // nil until loaded
 	listeners        []*state.GlobalListener           // nil until loaded
 	jobRanges        map[JobQueue]jobRanges            // where activatable jobs may be
@@ -94,7 +94,7 @@ func New(o Options, extensions Extensions) *Engine {
 			ScanChunk:   MaxChunk,
 		},
 		latestVersions:   map[string]int64{},
-		clusterVariables: map[string]feel.Value{},
+		clusterVariables: map[string]ClusterVariableContext{},
 		jobRanges:        map[JobQueue]jobRanges{},
 		correlatedUpTo:   map[state.CorrelationTarget]int64{},
 		expensive:        map[any]int{},

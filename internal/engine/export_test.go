@@ -22,7 +22,6 @@ const (
 	ExpensivePenalty   = expensivePenalty
 	KeyBits            = keyBits
 	KindTaskJob        = kindTaskJob
-	MaxActivationBytes = maxActivationBytes
 	MaxCallDepth       = maxCallDepth
 	MaxCommandSteps    = maxCommandSteps
 	MaxHops            = maxHops

@@ -1,9 +1,12 @@
 package engine
 
-import "github.com/tutti-io/tutti/feel"
+import (
+	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/secret"
+)
 
 // ContextRoot is the name of the context that the engine provides to expressions. A variable of that name hides it.
-const ContextRoot = "camunda"
+const ContextRoot = secret.Root
 
 // ExpressionOrigin identifies where an expression is evaluated, which determines the value of ContextRoot.
 type ExpressionOrigin struct {
@@ -12,8 +15,13 @@ type ExpressionOrigin struct {
 	BusinessID      string
 }
 
-// Context returns the value of ContextRoot, given the result of ClusterVariableContext for the tenant.
-func (o ExpressionOrigin) Context(clusterVariables feel.Value) feel.Value {
+// SecretTracer returns the tracer that provides ContextRoot, including secret placeholders, to an expression.
+func (o ExpressionOrigin) SecretTracer(e *feel.Expression, clusterVariables ClusterVariableContext) *secret.Tracer {
+	return secret.NewTracer(e, o.context(clusterVariables), clusterVariables.withSecrets)
+}
+
+// context returns the value of ContextRoot without secrets.
+func (o ExpressionOrigin) context(clusterVariables ClusterVariableContext) feel.Value {
 	key, businessID := feel.Null, feel.Null
 	if o.ProcessInstance != 0 {
 		key = feel.Int(o.ProcessInstance)
@@ -23,7 +31,7 @@ func (o ExpressionOrigin) Context(clusterVariables feel.Value) feel.Value {
 	}
 	instance := feel.NewContext(feel.Entry{Key: "key", Value: key}, feel.Entry{Key: "businessId", Value: businessID})
 	return feel.NewContext(
-		feel.Entry{Key: "vars", Value: clusterVariables},
+		feel.Entry{Key: "vars", Value: clusterVariables.all},
 		feel.Entry{Key: "processInstance", Value: instance},
 	)
 }
@@ -49,7 +57,7 @@ func (s contextSource) Lookup(name string) (feel.Value, bool) {
 	if vars, ok := s.vars.(originVariables); ok {
 		origin = vars.origin()
 	}
-	return origin.Context(s.tx.Globals.clusterVariables(origin.Tenant)), true
+	return origin.context(s.tx.Globals.clusterVariables(origin.Tenant)), true
 }
 
 // ReadScope returns what an expression would see in an active process instance or element instance, so that the gateway

@@ -7,6 +7,7 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/secret"
 )
 
 // applyInputs evaluates the input mappings in model order and stores the results as local variables of n.
@@ -34,11 +35,11 @@ func (vs *Variables) reapplyInputs(n *Node) *Failure {
 }
 
 func (vs *Variables) mapInputs(n *Node, mappings []bpmn.Mapping, source originVariables) *Failure {
-	results := mappingResults{originVariables: source}
+	results := mappingResults{originVariables: source, inputsOf: n.Element}
 	if f := vs.evaluateMappings(mappings, &results); f != nil {
 		return f
 	}
-	return results.each(func(name string, value []byte) {
+	f := results.each(func(name string, value []byte) {
 		old := vs.local(n, name)
 		next := state.Variable{Value: value, Origin: state.OriginInputMapping}
 		if old != nil {
@@ -46,6 +47,10 @@ func (vs *Variables) mapInputs(n *Node, mappings []bpmn.Mapping, source originVa
 		}
 		vs.write(n, name, old, next)
 	})
+	if f == nil {
+		vs.storeSecretBindings(n, &results)
+	}
+	return f
 }
 
 // variablesBeforeInputs is the view of an element's variables without the results of its input mappings.
@@ -192,7 +197,7 @@ func (vs *Variables) evaluateMappings(mappings []bpmn.Mapping, results *mappingR
 	for i := range mappings {
 		m := &mappings[i]
 		results.currentTarget = m.Target[0]
-		r, f := vs.tx.Expressions.evaluate(m.Source, results)
+		r, f := vs.tx.Expressions.evaluateMapping(m, results)
 		if f != nil {
 			f.Type = ioMappingError
 			return f
@@ -209,6 +214,9 @@ type mappingResults struct {
 	byName          map[string]mappingResult
 	order           []string // keys of byName, in order of first assignment
 	currentTarget   string   // variable that the mapping being evaluated writes
+
+	inputsOf *bpmn.Element    // nil for output mappings
+	secrets  []secret.Binding // placeholders in the results so far
 }
 
 // mappingResult is one variable written by mappings. The two values differ only for nested targets such as "order.id".

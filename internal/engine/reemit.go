@@ -1,8 +1,6 @@
 package engine
 
 import (
-	"bytes"
-
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -40,7 +38,7 @@ func (rs *Records) reemitEntry(e state.Entry) {
 	case *state.ClusterVariable:
 		if rs.tx.isFirstPartition() {
 			tenant, name := e.CutString()
-			rs.tx.Emit(&record.ClusterVariable{Key: v.Key, Name: string(name), Value: bytes.Clone(v.Value), TenantID: tenant})
+			rs.tx.Emit(v.Record(tenant, string(name)))
 		}
 	case *state.BatchOperation:
 		rs.EmitBatchOperation(v)

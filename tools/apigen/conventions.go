@@ -116,11 +116,19 @@ var typeOverrides = map[string]func(*Type) *Type{
 	// Declared as objects, but any JSON value is accepted.
 	"CreateClusterVariableRequest.value": anyJSON,
 	"UpdateClusterVariableRequest.value": anyJSON,
+	// An overlong reference fails alone, with INVALID_REFERENCE.
+	"SecretResolveRequest.references": withUnlimitedItemLength,
 	// An empty string clears the date.
 	"Changeset.dueDate":                 mayBeEmpty,
 	"Changeset.followUpDate":            mayBeEmpty,
 	"JobResultCorrections.dueDate":      mayBeEmpty,
 	"JobResultCorrections.followUpDate": mayBeEmpty,
+}
+
+func withUnlimitedItemLength(t *Type) *Type {
+	list, item := *t, *t.Elem
+	list.Elem, item.MaxLen = &item, 0
+	return &list
 }
 
 func anyJSON(*Type) *Type { return &Type{Kind: AnyJSON} }

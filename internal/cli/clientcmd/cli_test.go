@@ -29,6 +29,7 @@ func TestTranscripts(t *testing.T) {
 			return
 		}
 		c := tuttitest.New(t, tuttitest.At(time.Date(2026, 5, 6, 7, 8, 9, 0, time.UTC)))
+		c.SetSecret("TOKEN", "hunter2")
 		server := httptest.NewServer(c.Handler())
 		defer server.Close()
 		other := httptest.NewServer(tuttitest.New(t).Handler())

@@ -42,7 +42,7 @@ func allCommands() []commandSpec {
 	return withResourceCommands(slices.Concat([]commandSpec{profileCommand()}, modelCommands(),
 		[]commandSpec{initCommand(), lintCommand(), testCommand()}, instanceCommands(), instanceUpdateCommands(),
 		taskCommands(), jobCommands(), []commandSpec{workCommand(), workerCommand(), topCommand()}, incidentCommands(),
-		messageCommands(), clusterCommands(), []commandSpec{importCommand(), adminCommand()}))
+		messageCommands(), clusterCommands(), []commandSpec{importCommand(), adminCommand(), secretsCommand()}))
 }
 
 // system provides the clock and environment variables, which tests replace.

@@ -14,13 +14,12 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
-// connectorOptions validates the connector settings and reads the secrets.
-func connectorOptions(cfg config.Config) (o connector.Options, err error) {
+// connectorOptions validates the connector settings.
+func connectorOptions(cfg config.Config, secrets secretStores) (o connector.Options, err error) {
 	if !cfg.Connectors.Enabled {
 		return o, nil
 	}
-	if o.Secrets, err = connector.ReadSecrets(os.Environ(), cfg.Connectors.SecretPrefix,
-		cfg.Connectors.SecretsFile); err != nil {
+	if o.Proxies, err = connector.ProxiesFromEnvironment(os.Getenv); err != nil {
 		return o, err
 	}
 	if o.Egress.Allow, err = connector.ParseHosts(cfg.Connectors.Allow); err != nil {
@@ -29,7 +28,7 @@ func connectorOptions(cfg config.Config) (o connector.Options, err error) {
 	if o.Egress.Deny, err = connector.ParseHosts(cfg.Connectors.Deny); err != nil {
 		return o, fmt.Errorf("tutti.connectors.deny: %w", err)
 	}
-	o.Limit, o.Logger = cfg.MaxBodySize, slog.Default()
+	o.Secrets, o.Limit, o.Logger = secrets.all(), cfg.MaxBodySize, slog.Default()
 	return o, nil
 }
 

@@ -170,7 +170,11 @@ func startServer(
 	if s.tls, err = loadTLSConfig(cfg.TLS); err != nil {
 		return nil, err
 	}
-	connectors, err := connectorOptions(cfg)
+	secrets, err := openSecretStores(ctx, cfg, os.Environ())
+	if err != nil {
+		return nil, err
+	}
+	connectors, err := connectorOptions(cfg, secrets)
 	if err != nil {
 		return nil, err
 	}
@@ -208,6 +212,7 @@ func startServer(
 	s.authEnabled = cfg.Auth == config.On || cfg.Auth == config.Auto && s.isExposed()
 	o := clusterOptions(cfg, build, s.apiListener.Addr().String())
 	o.Protected = s.authEnabled
+	o.Secrets, o.JobOnlySecrets = secrets.revealable, secrets.jobOnly
 	o.Backups, o.OnDataReplaced = s.backups, s.onDataReplaced
 	if o.Replication, err = s.peerOptions(ctx); err != nil {
 		return nil, err

@@ -32,6 +32,7 @@ func init() {
 		{"resolve", readResolveIncidentStep},
 		{"cancel", readCancelStep},
 		{"decide", readDecideStep},
+		{"secret", readSecretStep},
 	}
 }
 
@@ -127,6 +128,11 @@ func readPublishStep(o *object) func(*execution) {
 func readSignalStep(o *object) func(*execution) {
 	name, variables := o.requiredString("signal"), o.variables("variables")
 	return func(p *execution) { p.Broadcast(name, orNil(variables)) }
+}
+
+func readSecretStep(o *object) func(*execution) {
+	name, value := o.requiredString("secret"), o.requiredString("value")
+	return func(p *execution) { p.SetSecret(name, value) }
 }
 
 func readAdvanceClockStep(o *object) func(*execution) {

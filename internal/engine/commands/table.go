@@ -243,6 +243,7 @@ var table = indexByType(
 	}, nil),
 	command(func(*globaltables.EndSession) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*globaltables.SaveView) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
+	command(func(*audit.RecordSecretAccess) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*audit.RecordDenial) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*globaltables.SeedIdentity) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(c *globaltables.ChangeContainer) Traits {
@@ -280,6 +281,7 @@ var table = indexByType(
 
 	command(func(*engine.OffsetClock) Traits { return Traits{Route: Route{To: AllPartitions}} }, nil),
 	command(func(*engine.Purge) Traits { return Traits{Route: Route{To: AllPartitions}} }, nil),
+	command(func(c *engine.RaiseSecretIncident) Traits { return Traits{Route: byKey(c.Key)} }, nil),
 	command(func(*engine.ReturnJobs) Traits { return Traits{} }, nil),
 	command(func(*engine.CheckIdle) Traits { return Traits{} }, nil),
 	command(func(*engine.Tick) Traits { return Traits{} }, nil),

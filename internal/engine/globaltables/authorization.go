@@ -7,6 +7,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/secret"
 )
 
 // ChangeAuthorization creates, replaces or deletes an authorization. The response is the *identity.Authorization, or
@@ -77,6 +78,9 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 	if a.ID != identity.All && strings.Contains(a.ID, identity.All) {
 		errs = append(errs, "'resourceId' does not support partial wildcards, but is '"+a.ID+
 			"': use an exact id, or * for all resources")
+	}
+	if _, ok := secret.ParseReference(a.ID); a.Resource == "SECRET" && a.ID != identity.All && !ok {
+		errs = append(errs, "'resourceId' must be * or a reference such as "+secret.Prefix+"API_KEY, but is '"+a.ID+"'")
 	}
 	if operationNouns[a.Owner.Type] == "" || a.Owner.Type == identity.TypeTenant {
 		errs = append(errs, "'ownerType' must be one of USER, CLIENT, ROLE, GROUP and MAPPING_RULE, but is '"+

@@ -1,7 +1,6 @@
 package globaltables
 
 import (
-	"bytes"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -23,6 +22,9 @@ type ChangeClusterVariable struct {
 	Tenant string // empty for a global variable
 	Name   string
 	Value  []byte // JSON
+
+	HasSecrets bool   // for Create: the kind is SECRET_REFERENCE
+	Metadata   []byte // JSON object; if empty, an update keeps the current metadata
 }
 
 // Operation returns the API operation id of the command.
@@ -49,14 +51,20 @@ func (c *ChangeClusterVariable) Execute(tx *engine.Tx, call engine.Call) (any, *
 		tx.Emit(&record.Deletion{Of: record.KindClusterVariable, Key: v.Key})
 		return replicate(tx, call, nil, state.ClusterVariableRow(c.Tenant, c.Name, nil))
 	}
-	if r := c.checkSize(tx); r != nil {
-		return nil, r
-	}
 	if v == nil {
-		v = &state.ClusterVariable{Variable: state.Variable{Key: tx.NewKey()}}
+		v = &state.ClusterVariable{HasSecrets: c.HasSecrets}
 	}
 	v.Value = c.Value
-	value := &record.ClusterVariable{Key: v.Key, Name: c.Name, Value: bytes.Clone(c.Value), TenantID: c.Tenant}
+	if len(c.Metadata) > 0 {
+		v.Metadata = c.Metadata
+	}
+	if r := c.checkSize(tx, v); r != nil {
+		return nil, r
+	}
+	if c.Change == Create {
+		v.Key = tx.NewKey()
+	}
+	value := v.Record(c.Tenant, c.Name)
 	tx.Emit(value)
 	return replicate(tx, call, value, state.ClusterVariableRow(c.Tenant, c.Name, v))
 }
@@ -83,11 +91,11 @@ func (c *ChangeClusterVariable) checkName() *engine.Rejection {
 	return nil
 }
 
-func (c *ChangeClusterVariable) checkSize(tx *engine.Tx) *engine.Rejection {
-	total := len(c.Name) + len(c.Value)
+func (c *ChangeClusterVariable) checkSize(tx *engine.Tx, changed *state.ClusterVariable) *engine.Rejection {
+	total := len(c.Name) + len(changed.Value) + len(changed.Metadata)
 	tx.State.EachClusterVariable(c.Tenant, func(name string, v *state.ClusterVariable) bool {
 		if name != c.Name {
-			total += len(name) + len(v.Value)
+			total += len(name) + len(v.Value) + len(v.Metadata)
 		}
 		return true
 	})

@@ -4,10 +4,12 @@ import "github.com/tutti-io/tutti/internal/storage/codec"
 
 // ClusterVariable is a variable that all processes can read.
 type ClusterVariable struct {
-	Key      int64
-	Name     string
-	Value    []byte // JSON
-	TenantID string // empty for a global variable
+	Key        int64
+	Name       string
+	Value      []byte // JSON
+	TenantID   string // empty for a global variable
+	HasSecrets bool   // the kind is SECRET_REFERENCE instead of JSON
+	Metadata   []byte // JSON object; may be empty
 }
 
 // Kind implements Record.
@@ -22,4 +24,6 @@ func (r *ClusterVariable) Fields(c *codec.Codec) {
 	c.String(&r.Name)
 	c.Bytes(&r.Value)
 	c.String(&r.TenantID)
+	c.Bool(&r.HasSecrets)
+	c.Bytes(&r.Metadata)
 }

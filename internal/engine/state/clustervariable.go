@@ -1,9 +1,35 @@
 package state
 
-import "github.com/tutti-io/tutti/internal/storage/codec"
+import (
+	"bytes"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+)
 
 // ClusterVariable is a variable that all processes can read.
-type ClusterVariable struct{ Variable }
+type ClusterVariable struct {
+	Key        int64
+	Value      []byte // JSON
+	HasSecrets bool   // the kind is SECRET_REFERENCE instead of JSON
+	Metadata   []byte // JSON object; may be empty
+}
+
+// Fields implements codec.Fields.
+func (v *ClusterVariable) Fields(c *codec.Codec) {
+	c.Int64(&v.Key)
+	c.Bytes(&v.Value)
+	c.Bool(&v.HasSecrets)
+	c.Bytes(&v.Metadata)
+}
+
+// Record returns a copy of v as a record.
+func (v *ClusterVariable) Record(tenant, name string) *record.ClusterVariable {
+	return &record.ClusterVariable{
+		Key: v.Key, Name: name, TenantID: tenant,
+		Value: bytes.Clone(v.Value), HasSecrets: v.HasSecrets, Metadata: bytes.Clone(v.Metadata),
+	}
+}
 
 // Cluster variables are a replicated table. An empty tenant denotes a global variable.
 

@@ -1,6 +1,9 @@
 package state
 
-import "github.com/tutti-io/tutti/internal/storage/codec"
+import (
+	"github.com/tutti-io/tutti/internal/secret"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+)
 
 // Stage is the position of an element instance in its lifecycle. The numbers are stored and leave gaps for new stages.
 type Stage byte
@@ -81,6 +84,8 @@ type Instance struct {
 	// UnmappedResults names the local variables that were created from the element's result for output mappings that
 	// then failed. They are propagated if a migration removes the mappings.
 	UnmappedResults []string
+	// Secrets locates the secret placeholders that the input mappings of a job's element wrote to its variables.
+	Secrets []secret.Binding
 }
 
 // ScanState is the state of a scope's multi-step scan of inclusive joins. The numbers are stored.
@@ -133,6 +138,18 @@ func (i *Instance) Fields(c *codec.Codec) {
 	c.Int32(&i.ModificationsAtProgress)
 	c.Bytes(&i.Inherited)
 	c.Strings(&i.UnmappedResults)
+	if c.Reading() || len(i.Secrets) > 0 { // remove this condition when appending a field
+		codec.Slice(c, &i.Secrets, secretBindingFields)
+	}
+}
+
+func secretBindingFields(c *codec.Codec, b *secret.Binding) {
+	c.Strings(&b.Path)
+	c.Bytes(&b.Digest)
+	codec.Slice(c, &b.Placeholders, func(c *codec.Codec, p *secret.Placeholder) {
+		c.Int(&p.Offset)
+		c.String(&p.Name)
+	})
 }
 
 // Instance returns an element instance, or nil.

@@ -5329,7 +5329,7 @@ func (v *SecretResolveRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "references":
 			if r.required(&seen, 0) {
-				v.References = readList(r, &listRule11, func(r *reader) string { return r.string(&stringRule12) })
+				v.References = readList(r, &listRule11, readString)
 			}
 		default:
 			r.skipUnknown(&fieldsOfSecretResolveRequest)

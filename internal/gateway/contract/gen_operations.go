@@ -207,7 +207,7 @@ type ListRuntimeBackupsInput struct {
 
 func (in *ListRuntimeBackupsInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Prefix = p.queryString("prefix", false, &stringRule13)
+	in.Prefix = p.queryString("prefix", false, &stringRule12)
 	return p.err()
 }
 
@@ -279,7 +279,7 @@ type ListHistoryBackupsInput struct {
 
 func (in *ListHistoryBackupsInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Prefix = p.queryString("prefix", false, &stringRule13)
+	in.Prefix = p.queryString("prefix", false, &stringRule12)
 	in.Verbose = p.queryBool("verbose", false).Or(true)
 	return p.err()
 }
@@ -2469,7 +2469,7 @@ type ListRuntimeBackupsAsClusterAdminInput struct {
 func (in *ListRuntimeBackupsAsClusterAdminInput) decode(q *Request) error {
 	p := params{q: q}
 	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
-	in.Prefix = p.queryString("prefix", false, &stringRule13)
+	in.Prefix = p.queryString("prefix", false, &stringRule12)
 	return p.err()
 }
 
@@ -2555,7 +2555,7 @@ type ListHistoryBackupsAsClusterAdminInput struct {
 func (in *ListHistoryBackupsAsClusterAdminInput) decode(q *Request) error {
 	p := params{q: q}
 	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
-	in.Prefix = p.queryString("prefix", false, &stringRule13)
+	in.Prefix = p.queryString("prefix", false, &stringRule12)
 	in.Verbose = p.queryBool("verbose", false).Or(true)
 	return p.err()
 }

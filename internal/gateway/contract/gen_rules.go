@@ -14,6 +14,5 @@ var (
 	listRule9    = listRule{max: 100}
 	stringRule10 = stringRule{min: 3, max: 30, match: isNumberPair, shape: "two whole numbers joined by '-'"}
 	listRule11   = listRule{max: 20}
-	stringRule12 = stringRule{max: 256}
-	stringRule13 = stringRule{match: isNumberPrefix, shape: "a '*', optionally preceded by digits"}
+	stringRule12 = stringRule{match: isNumberPrefix, shape: "a '*', optionally preceded by digits"}
 )

@@ -73,6 +73,7 @@ var directoryTags = map[string]bool{
 	"Global listener": true,
 	"Group":           true,
 	"Mapping rule":    true,
+	"Secret":          true,
 	"Role":            true,
 	"Tenant":          true,
 	"User":            true,
@@ -168,7 +169,7 @@ func (a *API) credentialsHint() string {
 // filteredOperations return only the items that the caller may read instead of failing with 403. Searches within a
 // single entity are not included.
 var filteredOperations = func() map[string]bool {
-	m := map[string]bool{"activateJobs": true, "getUsageMetrics": true}
+	m := map[string]bool{"activateJobs": true, "getUsageMetrics": true, "listSecrets": true, "resolveSecrets": true}
 	for _, op := range contract.Operations {
 		if (strings.HasPrefix(op.ID, "search") || strings.Contains(op.ID, "Statistics")) &&
 			!strings.Contains(op.Path, "Key}") {

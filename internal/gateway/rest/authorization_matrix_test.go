@@ -70,6 +70,8 @@ var sampleRequests = map[string]struct{ id, body string }{
 	"takeRuntimeBackupAsClusterAdmin":   {"", `{"backupId":1}`},
 	"takeHistoryBackup":                 {"", `{"backupId":1}`},
 	"takeHistoryBackupAsClusterAdmin":   {"", `{"backupId":1}`},
+	"listSecrets":                       {"camunda.secrets.A", `{}`},
+	"resolveSecrets":                    {"camunda.secrets.A", `{"references":["camunda.secrets.A"]}`},
 	"pinClock":                          {"", `{"timestamp":4000000000000}`},
 	"createGlobalClusterVariable":       {"", `{"name":"size","value":1}`},
 	"createTenantClusterVariable":       {"", `{"name":"size","value":1}`},
@@ -169,14 +171,14 @@ var wildcardOwners = map[string]identity.Ref{
 func newMatrix(t *testing.T) *matrix {
 	s := openWithChecks(t, identity.Checks{Authorizations: true, Tenants: true})
 	backups := backupController(t, s.cluster, t.TempDir(), nil)
-	s = s.withOptions(APIOptions{Protected: true, Maintenance: backups})
+	s = s.withOptions(APIOptions{Protected: true, Maintenance: backups, Secrets: testSecrets})
 	m := &matrix{t: t, server: s, handlers: NewAPI(s.cluster, APIOptions{}).Handlers()}
 	m.provider = startIdentityProvider(t)
 	provider, err := oidc.New(oidc.Config{Issuer: m.provider.Issuer()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.tokens = s.withOptions(APIOptions{Protected: true, Provider: provider, Maintenance: backups})
+	m.tokens = s.withOptions(APIOptions{Protected: true, Provider: provider, Maintenance: backups, Secrets: testSecrets})
 	ada := s.as("ada")
 	m.populate(ada)
 
@@ -335,7 +337,7 @@ func (m *matrix) grantAll(rule identity.Rule, id string) (given []*identity.Auth
 		give(owner, identity.All)
 	}
 	give(identity.Ref{Type: identity.TypeUser, ID: "right"}, id)
-	give(identity.Ref{Type: identity.TypeUser, ID: "other"}, "something-else")
+	give(identity.Ref{Type: identity.TypeUser, ID: "other"}, "camunda.secrets.else") // a valid id for every type
 	return given
 }
 
@@ -352,7 +354,7 @@ func (m *matrix) revoke(given []*identity.Authorization) {
 
 // tenantlessResources are the resource types that belong to no tenant.
 var tenantlessResources = []identity.Resource{contract.ResourceTypeAuthorization, contract.ResourceTypeBatch,
-	contract.ResourceTypeBackup, contract.ResourceTypeExporter,
+	contract.ResourceTypeBackup, contract.ResourceTypeExporter, contract.ResourceTypeSecret,
 	contract.ResourceTypeDocument, contract.ResourceTypeExpression,
 	contract.ResourceTypeGlobalListener, contract.ResourceTypeGroup, contract.ResourceTypeMappingRule,
 	contract.ResourceTypeRole, contract.ResourceTypeSystem,

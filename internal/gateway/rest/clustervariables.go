@@ -3,8 +3,12 @@ package rest
 import (
 	"bytes"
 	"context"
+	"maps"
 	"net/http"
+	"slices"
 
+	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
@@ -16,29 +20,29 @@ func (a *API) registerClusterVariables(h *contract.Handlers) {
 	h.CreateGlobalClusterVariable = func(
 		ctx context.Context, in *contract.CreateGlobalClusterVariableInput,
 	) (*contract.ClusterVariableResult, error) {
-		return a.changeClusterVariable(ctx, globaltables.Create, "", in.Body.Name, in.Body.Value)
+		return a.changeClusterVariable(ctx, clusterVariableCreation("", &in.Body))
 	}
 	h.CreateTenantClusterVariable = func(
 		ctx context.Context, in *contract.CreateTenantClusterVariableInput,
 	) (*contract.ClusterVariableResult, error) {
-		return a.changeClusterVariable(ctx, globaltables.Create, in.TenantID, in.Body.Name, in.Body.Value)
+		return a.changeClusterVariable(ctx, clusterVariableCreation(in.TenantID, &in.Body))
 	}
 	h.UpdateGlobalClusterVariable = func(
 		ctx context.Context, in *contract.UpdateGlobalClusterVariableInput,
 	) (*contract.ClusterVariableResult, error) {
-		return a.changeClusterVariable(ctx, globaltables.Update, "", in.Name, in.Body.Value)
+		return a.changeClusterVariable(ctx, clusterVariableUpdate("", in.Name, &in.Body))
 	}
 	h.UpdateTenantClusterVariable = func(
 		ctx context.Context, in *contract.UpdateTenantClusterVariableInput,
 	) (*contract.ClusterVariableResult, error) {
-		return a.changeClusterVariable(ctx, globaltables.Update, in.TenantID, in.Name, in.Body.Value)
+		return a.changeClusterVariable(ctx, clusterVariableUpdate(in.TenantID, in.Name, &in.Body))
 	}
 	h.DeleteGlobalClusterVariable = func(ctx context.Context, in *contract.DeleteGlobalClusterVariableInput) error {
-		_, err := a.changeClusterVariable(ctx, globaltables.Delete, "", in.Name, nil)
+		_, err := a.changeClusterVariable(ctx, clusterVariableDeletion("", in.Name))
 		return err
 	}
 	h.DeleteTenantClusterVariable = func(ctx context.Context, in *contract.DeleteTenantClusterVariableInput) error {
-		_, err := a.changeClusterVariable(ctx, globaltables.Delete, in.TenantID, in.Name, nil)
+		_, err := a.changeClusterVariable(ctx, clusterVariableDeletion(in.TenantID, in.Name))
 		return err
 	}
 	h.GetGlobalClusterVariable = func(
@@ -64,9 +68,8 @@ func (a *API) registerClusterVariables(h *contract.Handlers) {
 }
 
 func (a *API) changeClusterVariable(
-	ctx context.Context, change globaltables.Change, tenant, name string, value contract.JSON,
+	ctx context.Context, cmd *globaltables.ChangeClusterVariable,
 ) (*contract.ClusterVariableResult, error) {
-	cmd := &globaltables.ChangeClusterVariable{Change: change, Tenant: tenant, Name: name, Value: bytes.Clone(value)}
 	changed, err := execute[*record.ClusterVariable](ctx, a, cmd)
 	if err != nil || changed == nil {
 		return nil, err
@@ -95,6 +98,56 @@ func (a *API) getClusterVariable(ctx context.Context, tenant, name string) (*con
 	return toClusterVariable(r), nil
 }
 
+func clusterVariableCreation(
+	tenant string, r *contract.CreateClusterVariableRequest,
+) *globaltables.ChangeClusterVariable {
+	return &globaltables.ChangeClusterVariable{
+		Change: globaltables.Create, Tenant: tenant, Name: r.Name, Value: bytes.Clone(r.Value),
+		Metadata: encodeMetadata(r.Metadata), HasSecrets: r.Kind.Value() == contract.ClusterVariableKindSecretReference,
+	}
+}
+
+func clusterVariableUpdate(
+	tenant, name string, r *contract.UpdateClusterVariableRequest,
+) *globaltables.ChangeClusterVariable {
+	return &globaltables.ChangeClusterVariable{
+		Change: globaltables.Update, Tenant: tenant, Name: name, Value: bytes.Clone(r.Value),
+		Metadata: encodeMetadata(r.Metadata),
+	}
+}
+
+func clusterVariableDeletion(tenant, name string) *globaltables.ChangeClusterVariable {
+	return &globaltables.ChangeClusterVariable{Change: globaltables.Delete, Tenant: tenant, Name: name}
+}
+
+// encodeMetadata returns metadata as a JSON object, or nil if the request omitted it.
+func encodeMetadata(metadata map[string]contract.JSON) []byte {
+	if metadata == nil {
+		return nil
+	}
+	out := []byte{'{'}
+	for i, key := range slices.Sorted(maps.Keys(metadata)) {
+		if i > 0 {
+			out = append(out, ',')
+		}
+		out = append(append(feel.String(key).AppendJSON(out), ':'), metadata[key]...)
+	}
+	return append(out, '}')
+}
+
+func decodeMetadata(object []byte) map[string]contract.JSON {
+	metadata := map[string]contract.JSON{}
+	engine.EachField(object, func(key string, value []byte) { metadata[key] = value })
+	return metadata
+}
+
+func clusterVariableKind(r *record.ClusterVariable) contract.ClusterVariableKind {
+	if r.HasSecrets {
+		return contract.ClusterVariableKindSecretReference
+	}
+	return contract.ClusterVariableKindJSON
+}
+
 func scopeOf(tenant string) contract.ClusterVariableScope {
 	if tenant == "" {
 		return contract.ClusterVariableScopeGlobal
@@ -107,7 +160,8 @@ func toClusterVariable(r *record.ClusterVariable) *contract.ClusterVariableResul
 		Name:     r.Name,
 		Value:    string(r.Value),
 		Scope:    scopeOf(r.TenantID),
-		Kind:     contract.ClusterVariableKindJSON,
+		Kind:     clusterVariableKind(r),
+		Metadata: decodeMetadata(r.Metadata),
 		TenantID: contract.NonZero(r.TenantID),
 	}
 }
@@ -118,7 +172,8 @@ func clusterVariableConverter(whole bool) func(*record.ClusterVariable) contract
 		out := contract.ClusterVariableSearchResult{
 			Name:     r.Name,
 			Scope:    scopeOf(r.TenantID),
-			Kind:     contract.ClusterVariableKindJSON,
+			Kind:     clusterVariableKind(r),
+			Metadata: decodeMetadata(r.Metadata),
 			TenantID: contract.NonZero(r.TenantID),
 		}
 		if whole {

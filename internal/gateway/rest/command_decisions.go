@@ -10,6 +10,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/secret"
 )
 
 // registerEvaluations sets the handlers that evaluate decisions and expressions.
@@ -124,12 +125,18 @@ func (a *API) evaluateExpression(
 	}
 	vars := feel.TrustedJSON(orEmptyObject(engine.MergeObjects(scope.Variables, cloneVariables(in.Body.Variables))))
 	env := &feel.Environment{NowMillis: a.cluster.Now(), Limits: feel.Limits{Time: a.options.Expression}}
-	if slices.Contains(parsed.Variables(), engine.ContextRoot) {
+	if _, isHidden := vars.Get(engine.ContextRoot); !isHidden && slices.Contains(parsed.Variables(), engine.ContextRoot) {
 		if scope.Origin.Tenant, err = a.expressionTenant(ctx, scope.Origin.Tenant); err != nil {
 			return nil, err
 		}
-		if env.Fallback, err = a.expressionContext(ctx, scope.Origin); err != nil {
+		tracer, err := a.expressionContext(ctx, parsed, scope.Origin)
+		if err != nil {
 			return nil, err
+		}
+		env.Fallback = feel.VariablesMap{engine.ContextRoot: tracer.Plain}
+		for _, name := range tracer.Names() {
+			out.ReferencedSecrets = append(out.ReferencedSecrets,
+				contract.ExpressionSecretReferenceItem{StoreID: "default", SecretName: name})
 		}
 	}
 	v, warnings, err := parsed.Evaluate(feel.VariablesOf(vars), env)
@@ -160,16 +167,18 @@ func (a *API) readScope(
 	return scope, err
 }
 
-// expressionContext returns engine.ContextRoot as a FEEL variable.
-func (a *API) expressionContext(ctx context.Context, origin engine.ExpressionOrigin) (feel.Variables, error) {
+// expressionContext returns the tracer with the value of engine.ContextRoot for e and the secrets that e refers to.
+func (a *API) expressionContext(
+	ctx context.Context, e *feel.Expression, origin engine.ExpressionOrigin,
+) (*secret.Tracer, error) {
 	ctx, cancel, err := a.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer cancel()
-	all, own, err := a.unrestricted.ClusterValues(ctx, origin.Tenant)
+	visible, err := a.unrestricted.ClusterValues(ctx, origin.Tenant)
 	if err != nil {
 		return nil, searchProblem(err)
 	}
-	return feel.VariablesMap{engine.ContextRoot: origin.Context(engine.ClusterVariableContext(all, own))}, nil
+	return origin.SecretTracer(e, engine.NewClusterVariableContext(visible)), nil
 }

@@ -140,17 +140,15 @@ func (a *API) activateJobs(ctx context.Context, in *contract.ActivateJobsInput) 
 	if cmd.Wait == 0 {
 		cmd.Wait = a.options.RequestTimeout.Milliseconds()
 	}
-	// No timeout applies here, because activated jobs must reach the worker.
-	v, err := a.cluster.Execute(ctx, requestInfoFrom(ctx).principal, cmd)
+	jobs, err := secretHandlers{a}.activate(ctx, cmd)
 	if err != nil {
-		return nil, commandProblem(err)
+		return nil, err
 	}
-	out := v.(*engine.Activated)
-	a.releaseIfUndelivered(ctx, out.Jobs)
-	result := &contract.JobActivationResult{Jobs: make([]contract.ActivatedJobResult, len(out.Jobs))}
-	for i := range out.Jobs {
-		a.addTraceHeader(&out.Jobs[i])
-		fillActivatedJob(&result.Jobs[i], &out.Jobs[i])
+	a.releaseIfUndelivered(ctx, jobs)
+	result := &contract.JobActivationResult{Jobs: make([]contract.ActivatedJobResult, len(jobs))}
+	for i := range jobs {
+		a.addTraceHeader(&jobs[i])
+		fillActivatedJob(&result.Jobs[i], &jobs[i])
 	}
 	return result, nil
 }

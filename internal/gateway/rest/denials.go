@@ -50,6 +50,15 @@ func (r *denialLimiter) allow(principal identity.Ref) (keep bool, missed int) {
 	return true, missed
 }
 
+// mayAuditDenial reports whether the rate limit allows an audit entry for another denial.
+func (a *API) mayAuditDenial(principal identity.Principal) bool {
+	keep, missed := a.denials.allow(principal.Ref)
+	if missed > 0 {
+		a.options.Logger.Warn("Some denied requests were not audited because of the rate limit.", "missing", missed)
+	}
+	return keep
+}
+
 var lastPathParamPattern = regexp.MustCompile(`.*\{(\w+)\}`)
 
 // auditDenial records in the audit log that the gateway denied an operation. The engine audits its own denials.
@@ -57,14 +66,7 @@ func (a *API) auditDenial(op *contract.Operation, r *http.Request, principal ide
 	if local.ToolCallFrom(r.Context()).StartDefinition != 0 { // a process tool is audited as a creation
 		op = contract.ByID("createProcessInstance")
 	}
-	if principal.ID == "" || !audit.IsAudited(op.ID) {
-		return
-	}
-	keep, missed := a.denials.allow(principal.Ref)
-	if missed > 0 {
-		a.options.Logger.Warn("Some denied requests were not audited because of the rate limit.", "missing", missed)
-	}
-	if !keep {
+	if principal.ID == "" || !audit.IsAudited(op.ID) || !a.mayAuditDenial(principal) {
 		return
 	}
 	cmd := &audit.RecordDenial{Operation: op.ID}

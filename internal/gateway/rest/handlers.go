@@ -15,6 +15,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
+	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
 // API implements the contract's operations on a cluster. Larger groups of handlers have their own types.
@@ -45,6 +46,9 @@ type APIOptions struct {
 	Tenants         bool // multi-tenancy is enabled
 
 	Maintenance *maintenance.Controller // the default keeps its state in memory and has no backups
+
+	Secrets        secretstore.Store // optional
+	JobOnlySecrets secretstore.Store // optional; never listed or revealed
 }
 
 // NewAPI returns the API of a cluster.
@@ -92,6 +96,7 @@ func (a *API) Handlers() *contract.Handlers {
 	a.registerEvaluations(h)
 	a.batches().registerDecisionHistory(h)
 	a.registerClusterVariables(h)
+	secretHandlers{a}.register(h)
 	identityHandlers{a}.register(h)
 	a.registerGlobalListeners(h)
 	a.registerSystem(h)

@@ -15,7 +15,7 @@ import (
 // error and overload. TestAuthorizationMatrix covers 401 and 403.
 func TestEveryOperationFailsAsListed(t *testing.T) {
 	fs := newStallingFS()
-	m := &matrix{t: t, server: open(t, cluster.Options{FS: fs}, APIOptions{})}
+	m := &matrix{t: t, server: open(t, cluster.Options{FS: fs}, APIOptions{Secrets: testSecrets})}
 	m.populate(m.server)
 	expect := func(op *contract.Operation, status int, got testResponse) {
 		t.Helper()
@@ -57,7 +57,7 @@ func TestEveryOperationFailsAsListed(t *testing.T) {
 	resume := overloadPartition(m.server, fs, m.keys["plain-task"])
 	defer resume()
 	each(http.StatusServiceUnavailable, func(op *contract.Operation) {
-		if op.Method == http.MethodGet || isClusterOperation(op) { // not a command, so overload does not affect it
+		if op.Method == http.MethodGet || isClusterOperation(op) || op.ID == "listSecrets" { // only commands are affected
 			return
 		}
 		got, _ := m.send(op, "anonymous")

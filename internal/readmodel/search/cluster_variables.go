@@ -2,9 +2,13 @@ package search
 
 import (
 	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // ClusterVariables searches cluster variables. Values are truncated as in Variables unless fullValues is true.
@@ -36,19 +40,17 @@ func (v *View) whereTenant(tenant string) (where string, args []any) {
 	return " WHERE t.tenant = ?", []any{v.dict().Number(tenant)}
 }
 
-// ClusterValues returns the global cluster variables and those of a tenant, by name. It checks no permissions, because
-// every expression of the tenant can read them.
-func (v *View) ClusterValues(ctx context.Context, tenant string) (all, own map[string][]byte, err error) {
-	all, own = map[string][]byte{}, map[string][]byte{}
+// ClusterValues returns the global cluster variables and those of a tenant, without keys and metadata. It checks no
+// permissions, because every expression of the tenant can read them.
+func (v *View) ClusterValues(ctx context.Context, tenant string) (visible []*record.ClusterVariable, err error) {
+	const query = "SELECT t.name, t.value, t.has_secrets FROM cluster_variable t"
 	err = v.inTransaction(ctx, projection.Lookup, "reading cluster variables", func(s *snapshot) error {
-		for of, values := range map[string]map[string][]byte{"": all, tenant: own} {
-			where, args := v.whereTenant(of)
-			err := s.rows("SELECT t.name, t.value FROM cluster_variable t"+where, args, func(scan func(...any) error) error {
-				var name string
-				var value []byte
-				err := scan(&name, &value)
-				values[name] = value
-				return err
+		for _, scope := range []string{"", tenant} {
+			where, args := v.whereTenant(scope)
+			err := s.rows(query+where, args, func(scan func(...any) error) error {
+				r := &record.ClusterVariable{TenantID: scope}
+				visible = append(visible, r)
+				return scan(&r.Name, &r.Value, &r.HasSecrets)
 			})
 			if err != nil {
 				return err
@@ -56,5 +58,45 @@ func (v *View) ClusterValues(ctx context.Context, tenant string) (all, own map[s
 		}
 		return nil
 	})
-	return all, own, err
+	return visible, err
+}
+
+// writeMetadataCondition writes a condition on the metadata entry c.Name. Operands are JSON, except for patterns.
+// Strings and numbers never match each other, and a missing entry matches only negated conditions.
+func writeMetadataCondition(b *builder, c Condition) error {
+	values, err := bindAll(c, kindString)
+	if err != nil {
+		return err
+	}
+	if c.Op == Neq || c.Op == NotIn || c.Op == Exists && values[0].v == int64(0) {
+		b.WriteString("NOT ")
+	}
+	b.WriteString("EXISTS (SELECT 1 FROM " + sqlite.ObjectTable("t.metadata") + " m WHERE m.key = ")
+	b.param(c.Name)
+	switch c.Op {
+	case Exists:
+	case Like:
+		b.WriteString(" AND " + sqlite.IsString("m.value") + " AND ")
+		writeLike(b, "m.value", values[0].v.(string))
+	case Eq, Neq, In, NotIn:
+		items := make([]string, len(values))
+		for i, v := range values {
+			if items[i] = v.v.(string); !json.Valid([]byte(items[i])) {
+				return &FieldError{c.Field + "." + c.Name, fmt.Sprintf("%s requires JSON, but has %s", c.Op, items[i])}
+			}
+		}
+		b.write(statement{" AND m.value" + sqlite.InList, []any{"[" + strings.Join(items, ",") + "]"}})
+	default:
+		var limit operand
+		number := json.Number(values[0].v.(string))
+		if limit.v, err = number.Int64(); err != nil {
+			if limit.v, err = number.Float64(); err != nil {
+				return &FieldError{c.Field + "." + c.Name, fmt.Sprintf("%s requires a number, but has %s", c.Op, number)}
+			}
+		}
+		b.WriteString(" AND NOT " + sqlite.IsString("m.value") + " AND ")
+		writeComparison(b, "m.value", kindNumber, c.Op, []operand{limit})
+	}
+	b.WriteByte(')')
+	return nil
 }

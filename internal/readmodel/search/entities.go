@@ -135,6 +135,8 @@ func newVariableEntity(rows *projection.Rows[record.Variable]) *entity[record.Va
 
 func newClusterVariableEntity(rows *projection.Rows[record.ClusterVariable]) *entity[record.ClusterVariable] {
 	return newEntity("cluster variables", rows, byName(ReadClusterVariable, "t.name"), variableValueField,
+		&field{name: "metadata", kind: kindString, where: writeMetadataCondition},
+		requiredField("kind", kindString, "(CASE WHEN t.has_secrets = 1 THEN 'SECRET_REFERENCE' ELSE 'JSON' END)"),
 		requiredField("scope", kindString, "(CASE WHEN t.tenant IS NULL THEN 'GLOBAL' ELSE 'TENANT' END)"))
 }
 

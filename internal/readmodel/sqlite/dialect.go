@@ -56,6 +56,12 @@ const (
 	InList = " IN (SELECT value FROM " + ListTable + ")"
 )
 
+// ObjectTable turns a column with a JSON object, or an empty string, into a table with the columns key and value.
+func ObjectTable(column string) string { return "json_each(nullif(" + column + ", ''))" }
+
+// IsString returns the condition that a value of an ObjectTable is a string.
+func IsString(value string) string { return "typeof(" + value + ") = 'text'" }
+
 // EncodeList returns a list as a single parameter, so that the statement does not depend on the list's length.
 func EncodeList[T int64 | string](values []T) any {
 	if values == nil {

@@ -1,0 +1,108 @@
+package rest
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/secret"
+	"github.com/tutti-io/tutti/internal/secretstore"
+)
+
+// activate activates jobs and substitutes their secrets. If all jobs are withheld for unresolved secrets, it activates
+// the next ones, so that the worker does not conclude that there are none.
+func (s secretHandlers) activate(ctx context.Context, cmd *engine.ActivateJobs) ([]engine.ActivatedJob, error) {
+	began, wait := time.Now(), cmd.Wait
+	for {
+		// No timeout applies here, because activated jobs must reach the worker.
+		v, err := s.api.cluster.Execute(ctx, requestInfoFrom(ctx).principal, cmd)
+		if err != nil {
+			return nil, commandProblem(err)
+		}
+		jobs := v.(*engine.Activated).Jobs
+		if !slices.ContainsFunc(jobs, func(j engine.ActivatedJob) bool { return len(j.Secrets) > 0 }) {
+			return jobs, nil
+		}
+		ready, returned := s.substituteAll(ctx, jobs)
+		s.api.cluster.ReturnJobs(returned)
+		elapsed := time.Since(began).Milliseconds()
+		if len(ready)+len(returned) > 0 || elapsed >= max(wait, s.api.options.RequestTimeout.Milliseconds()) {
+			return ready, nil
+		}
+		next := *cmd
+		if next.Wait = wait - elapsed; next.Wait <= 0 {
+			next.Wait = -1
+		}
+		cmd = &next
+	}
+}
+
+// substituteAll returns the jobs to deliver, with their secrets, and the jobs to make activatable again. It raises an
+// incident for each of the other jobs.
+func (s secretHandlers) substituteAll(
+	ctx context.Context, jobs []engine.ActivatedJob,
+) (ready, returned []engine.ActivatedJob) {
+	lookup, size := s.cachedLookup(ctx), 0
+	for i, j := range jobs {
+		variables, err := substituteSecrets(j, lookup)
+		if size += len(variables); size > engine.MaxActivationBytes || ctx.Err() != nil {
+			return ready, append(returned, jobs[i:]...)
+		}
+		if err == nil {
+			j.Variables = variables
+			ready = append(ready, j)
+			continue
+		}
+		raise := &engine.RaiseSecretIncident{Key: j.Key, Deadline: j.Deadline, LeaseToken: j.LeaseToken, Reason: err.Error()}
+		if _, err := execute[any](ctx, s.api, raise); err != nil { // the next activation tries again
+			returned = append(returned, j)
+		}
+	}
+	return ready, returned
+}
+
+// cachedLookup returns a function that reads each secret once for all jobs of a response.
+func (s secretHandlers) cachedLookup(ctx context.Context) func(name string) (string, error) {
+	type result struct {
+		value string
+		err   error
+	}
+	store, results := secretstore.Chain{s.api.options.Secrets, s.api.options.JobOnlySecrets}, map[string]result{}
+	return func(name string) (string, error) {
+		r, ok := results[name]
+		if !ok {
+			r.value, _, r.err = s.lookup(ctx, store, name)
+			results[name] = r
+		}
+		return r.value, r.err
+	}
+}
+
+var errSecretsTooLarge = fmt.Errorf(
+	"its variables and secrets exceed %d bytes: make them smaller", engine.MaxActivationBytes)
+
+// substituteSecrets returns the variables of j with the values of its secrets.
+func substituteSecrets(j engine.ActivatedJob, lookup func(name string) (string, error)) ([]byte, error) {
+	if len(j.Secrets) == 0 {
+		return j.Variables, nil
+	}
+	size := 0
+	bound, err := secret.Substitute(feel.TrustedJSON(j.Variables), j.Secrets, func(name string) (string, error) {
+		value, err := lookup(name)
+		if size += len(value); size > engine.MaxActivationBytes {
+			return "", errSecretsTooLarge
+		}
+		return value, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	variables := engine.MergeObjects(j.Variables, bound.AppendJSON(nil))
+	if len(variables) > engine.MaxActivationBytes {
+		return nil, errSecretsTooLarge
+	}
+	return variables, nil
+}
