@@ -58,7 +58,7 @@ rule applies only when several processes are linted together.`,
 }, {
 	Name: "zeebe-user-task", Title: "User tasks have <zeebe:userTask/>",
 	Why: `A user task without the <zeebe:userTask/> extension creates a job of type
-io.camunda.zeebe:userTask. It does not appear in the task list and cannot be assigned.
+io.camunda.zeebe:userTask. User task searches do not find it, and it cannot be assigned.
 
 Add <zeebe:userTask/> ("Camunda user task" in modelers), or use --skip zeebe-user-task if your
 own worker handles these jobs.`,

@@ -18,6 +18,21 @@ const maxStatisticsBody = 1 << 20
 // ConsoleStatistics serves aggregates that the public API lacks at POST path/NAME. The body is a search request for
 // the aggregated entity. The response is an array that covers only what the caller may read.
 func (a *API) ConsoleStatistics(path string, next http.Handler) http.Handler {
+	return a.mountConsoleQuery(path, next, a.computeStatistics)
+}
+
+// consoleQuery is a request to a private console route that reads from the read model.
+type consoleQuery struct {
+	principal identity.Principal
+	view      *search.View
+	name      string // the path below the route
+	body      []byte
+}
+
+// mountConsoleQuery serves POST requests below path with the JSON that run returns once the read model is current.
+func (a *API) mountConsoleQuery(
+	path string, next http.Handler, run func(context.Context, consoleQuery) ([]byte, error),
+) http.Handler {
 	return a.mountAuthenticated(path, next, func(
 		w http.ResponseWriter, r *http.Request, principal identity.Principal, name string,
 	) *Problem {
@@ -28,7 +43,12 @@ func (a *API) ConsoleStatistics(path string, next http.Handler) http.Handler {
 		if err != nil {
 			return readProblem(err)
 		}
-		response, err := a.computeStatistics(r.Context(), a.viewFor(principal, r.Header.Get(tenantHeader)), name, body)
+		var response []byte
+		ctx, cancel, err := a.awaitReadModel(r.Context())
+		if err == nil {
+			defer cancel()
+			response, err = run(ctx, consoleQuery{principal, a.viewFor(principal, r.Header.Get(tenantHeader)), name, body})
+		}
 		var problem *Problem
 		var invalid *contract.ValidationError
 		switch err = searchProblem(err); {
@@ -37,19 +57,15 @@ func (a *API) ConsoleStatistics(path string, next http.Handler) http.Handler {
 		case errors.As(err, &invalid):
 			return problemf(http.StatusBadRequest, TitleBadRequest, "%v", invalid)
 		case err != nil:
-			return problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "the statistics could not be read: %v", err)
+			return problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "the data could not be read: %v", err)
 		}
 		_ = writeBody(w, http.StatusOK, jsonContentType, response)
 		return nil
 	})
 }
 
-func (a *API) computeStatistics(ctx context.Context, view *search.View, name string, body []byte) ([]byte, error) {
-	ctx, cancel, err := a.awaitReadModel(ctx)
-	if err != nil {
-		return nil, err
-	}
-	defer cancel()
+func (a *API) computeStatistics(ctx context.Context, request consoleQuery) (_ []byte, err error) {
+	view, name, body := request.view, request.name, request.body
 	switch name {
 	case "/incident-groups":
 		var q contract.IncidentSearchQuery
@@ -66,9 +82,20 @@ func (a *API) computeStatistics(ctx context.Context, view *search.View, name str
 		if err = contract.Decode(body, &q); err == nil {
 			return marshalRows(view.Statistics().JobBacklogs(ctx, search.FromRequest(&q)))
 		}
+	case "/assignee-workload":
+		var q contract.UserTaskSearchQuery
+		if err = contract.Decode(body, &q); err == nil {
+			return marshalRows(search.TaskList{View: view}.WorkloadByAssignee(ctx, search.FromRequest(&q), a.cluster.Now()))
+		}
+	case "/group-workload":
+		var q contract.UserTaskSearchQuery
+		if err = contract.Decode(body, &q); err == nil {
+			return marshalRows(search.TaskList{View: view}.WorkloadByGroup(ctx, search.FromRequest(&q), a.cluster.Now()))
+		}
 	default:
 		return nil, problemf(http.StatusNotFound, TitleNotFound,
-			"expected /incident-groups, /element-durations or /job-backlog, found %q", name)
+			"expected /incident-groups, /element-durations, /job-backlog, /assignee-workload or /group-workload, found %q",
+			name)
 	}
 	return nil, problemf(http.StatusBadRequest, TitleBadRequest, "%v", err)
 }

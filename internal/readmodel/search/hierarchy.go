@@ -66,10 +66,15 @@ func (v *View) taskScopes(ctx context.Context, taskKey int64) ([]int64, error) {
 	if err != nil {
 		return nil, err
 	}
+	return enclosingScopes(ctx, v, task.ElementInstance)
+}
+
+// enclosingScopes returns the scope keys from an element instance up to its process instance.
+func enclosingScopes(ctx context.Context, v *View, elementInstance int64) ([]int64, error) {
 	return v.keys(ctx,
 		"WITH RECURSIVE up(k, depth) AS (SELECT ?, 0 UNION ALL SELECT ifnull(e.scope,e.process_instance), depth+1 "+
 			"FROM up CROSS JOIN element_instance e ON e.key = up.k WHERE depth < ?) SELECT k FROM up ORDER BY depth",
-		task.ElementInstance, maxDepth)
+		elementInstance, maxDepth)
 }
 
 // UserTaskVariables searches the variables in all scopes of a user task, including shadowed ones.
