@@ -3,6 +3,7 @@ import { Link, Redirect, Route, Switch, useLocation, useSearch } from 'wouter'
 import { useConnectionState } from './api/live-updates'
 import { can } from './api/server-info'
 import { useLoginRequired } from './api/session'
+import { startsOnTasks } from './api/tasks'
 import { useTenant } from './api/tenant'
 import { CommandPalette } from './components/command-palette'
 import { ConfirmationHost } from './components/confirm'
@@ -14,6 +15,7 @@ import { ActivityStrip, Timeline } from './components/timeline'
 import { Toasts } from './components/toasts'
 import { TopBar } from './components/top-bar'
 import { resumeExample } from './example/order-example'
+import { t } from './lib/i18n'
 import { usePageTitle } from './lib/page-title'
 import { findRedirect } from './lib/redirects'
 import { timeZone } from './lib/time-zone'
@@ -41,7 +43,7 @@ export function App() {
   const tenant = useTenant()
   const zone = timeZone.useValue()
   const [pathname] = useLocation()
-  usePageTitle(isLoginRequired ? 'Log in' : navItemAt(pathname)?.name, 'area')
+  usePageTitle(isLoginRequired ? t('Log in') : navItemAt(pathname)?.name, 'area')
   useEffect(() => void resumeExample(), [])
   if (isLoginRequired) return <Login />
   return (
@@ -61,6 +63,7 @@ export function App() {
 function Pages() {
   const [pathname] = useLocation()
   const redirect = findRedirect(pathname, useSearch())
+  if (pathname === '/' && startsOnTasks()) return <Redirect to="/tasks" replace />
   if (redirect) return <Redirect to={redirect} replace />
   return (
     <ErrorBoundary key={pathname.split('/')[1]}>
@@ -83,7 +86,7 @@ function Pages() {
           <Route path="/decisions" component={Decisions} />
           <Route path="/decisions/instances/:key" component={Evaluation} />
           <Route>
-            <MessagePage title="Page not found.">There is no page at {pathname}.</MessagePage>
+            <MessagePage title={t('Page not found.')}>{t('There is no page at {pathname}.', { pathname })}</MessagePage>
           </Route>
         </Switch>
       </Suspense>
@@ -111,7 +114,7 @@ function MessagePage({ title, children, action }: { title: string; children: Rea
         <p>{children}</p>
         {action ?? (
           <Link className="btn" href="/">
-            Dashboard
+            {t('Dashboard')}
           </Link>
         )}
       </main>
@@ -133,15 +136,15 @@ function ErrorPage({ failure }: { failure: Error }) {
   const isAssetError = /preload|import|module/i.test(failure.message)
   return (
     <MessagePage
-      title="This page could not be shown."
+      title={t('This page could not be shown.')}
       action={
         <button className="btn" onClick={() => location.reload()}>
-          Retry
+          {t('Retry')}
         </button>
       }
     >
       {isAssetError
-        ? 'Part of the console failed to load. The server may be unreachable or may have been upgraded.'
+        ? t('Part of the console failed to load. The server may be unreachable or may have been upgraded.')
         : failure.message}
     </MessagePage>
   )

@@ -142,5 +142,4 @@ test('a task worker claims a task, uploads a file and can download it', async ()
   const [{ documentId, contentHash }] = JSON.parse((await variables(key)).file)
   const url = `/v2/documents/${documentId}?contentHash=${contentHash}`
   assert.equal(await s.page.evaluate(async (url) => (await fetch(url)).text(), url), 'Receipt')
-  s.errors = s.errors.filter((error) => !error.includes('403')) // the role cannot read the instance or its model
 })

@@ -1,3 +1,4 @@
+import { t } from '../lib/i18n'
 import { readJson, toJson } from '../lib/json'
 import type { components, operations } from './contract'
 import { routes } from './routes'
@@ -74,7 +75,7 @@ export async function getConsoleJson<T>(path: string, signal?: AbortSignal, body
 // send returns a successful response or throws an ApiError.
 async function send(path: string, init: RequestInit, needsLogin = true): Promise<Response> {
   const response = await fetchFromServer(path, init).catch((failure) => {
-    throw init.signal?.aborted ? failure : new ApiError(0, 'The server cannot be reached.')
+    throw init.signal?.aborted ? failure : new ApiError(0, t('The server cannot be reached.'))
   })
   if (response.status === 401 && needsLogin) requireLogin()
   if (!response.ok) throw await readApiError(response)
@@ -86,6 +87,6 @@ export async function readApiError(response: Response): Promise<ApiError> {
     const problem = (await readJson(response)) as { detail?: string; title?: string }
     return new ApiError(response.status, problem.detail || problem.title || response.statusText, problem.title)
   } catch {
-    return new ApiError(response.status, `The server responded with status ${response.status}.`)
+    return new ApiError(response.status, t('The server responded with status {status}.', { status: response.status }))
   }
 }

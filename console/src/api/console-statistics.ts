@@ -30,7 +30,18 @@ export interface JobBacklog {
   oldestAt: number
 }
 
+// Workload counts the user tasks of an assignee or a candidate group. The name is empty for tasks without one.
+export interface Workload {
+  name: string
+  tasks: number
+  unassigned: number
+  overdue: number
+  oldestAt: number
+}
+
 interface Rows {
+  'assignee-workload': Workload
+  'group-workload': Workload
   'incident-groups': IncidentGroup
   'element-durations': ElementDuration
   'job-backlog': JobBacklog

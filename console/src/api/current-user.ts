@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react'
 import { createEmitter } from '../lib/emitter'
 import { useApi } from './query'
 import { can } from './server-info'
-import { isLoggedIn } from './session'
+import { isLoggedIn, sessionUser } from './session'
 
 // With authentication off, the user enters a username, which is kept in local storage.
 const changes = createEmitter()
@@ -24,5 +24,5 @@ export function useCurrentUser(): CurrentUser {
   const { data } = useApi('getAuthentication', {}, { enabled: can('getAuthentication') && isLoggedIn() })
   return data?.username
     ? { name: data.username, groups: data.groups ?? [], isAuthenticated: true }
-    : { name, groups: [], isAuthenticated: false }
+    : { name: sessionUser() || name, groups: [], isAuthenticated: isLoggedIn() }
 }

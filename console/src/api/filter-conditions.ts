@@ -1,11 +1,12 @@
 // This file validates typed values and converts them to conditions of the API.
 
 import { parseDateRange } from '../lib/date-range'
+import { t } from '../lib/i18n'
 import { parseJson, toJson } from '../lib/json'
 
 // expect returns input if isValid, and otherwise throws an error that quotes it.
 export function expect(isValid: boolean, expected: string, input: string): string {
-  if (!isValid) throw new Error(`Expected ${expected}, found "${input}".`)
+  if (!isValid) throw new Error(t('Expected {expected}, found "{input}".', { expected, input }))
   return input
 }
 
@@ -21,7 +22,7 @@ export const anyOf = <T>(values: T[]) => (values.length === 1 ? values[0] : { $i
 // containsText returns an API condition that matches text as a literal substring, ignoring case.
 export const containsText = (text: string) => ({ $like: `(?i)*${text.replace(/[\\*?]/g, '\\$&')}*` })
 // parseKey returns text if it has 1 to 19 digits and nothing else, and throws otherwise.
-export const parseKey = (text: string) => expect(/^\d{1,19}$/.test(text), 'a numeric key', text)
+export const parseKey = (text: string) => expect(/^\d{1,19}$/.test(text), t('a numeric key'), text)
 export const parseVersion = (text: string) => +expect(/^[1-9]\d{0,8}$/.test(text), 'a version number', text)
 // parseId returns text if it is a single ID (no white space, commas or "="), and throws otherwise.
 export const parseId = (text: string) => expect(!/[\s,=]/.test(text), 'one ID', text)
@@ -41,8 +42,8 @@ function encodings(value: string): string[] {
     const json = toJson(parseJson(value))
     return [...new Set(value.startsWith('"') ? [json] : [json, value, toJson(value)])]
   } catch {
-    expect(!/^["'[{]/.test(value), 'valid JSON, or text in double quotes', value)
-    expect(!/^[=<>]|\s(and|or)\s/i.test(value), 'one value per condition, or text in double quotes', value)
+    expect(!/^["'[{]/.test(value), t('valid JSON, or text in double quotes'), value)
+    expect(!/^[=<>]|\s(and|or)\s/i.test(value), t('one value per condition, or text in double quotes'), value)
     return [toJson(value)]
   }
 }
@@ -52,8 +53,8 @@ export function variableFilters(conditions: string[]) {
   const byName = new Map<string, { $in?: string[]; $notIn?: string[]; $exists?: true }>()
   for (const text of conditions) {
     const { name, operator, value, isNegated } = splitVariable(text)
-    expect(!/[<>]/.test(operator), '"is" or "is not" (variables cannot be searched by range)', text)
-    expect(!!name && (!operator || !!value), 'a variable name and a value, such as region is north', text)
+    expect(!/[<>]/.test(operator), t('"is" or "is not" (variables cannot be searched by range)'), text)
+    expect(!!name && (!operator || !!value), t('a variable name and a value, such as region is north'), text)
     const filter = byName.get(name) ?? {}
     const key = isNegated ? '$notIn' : '$in'
     if (operator) filter[key] = [...(filter[key] ?? []), ...encodings(value)]

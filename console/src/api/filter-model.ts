@@ -1,5 +1,6 @@
 import { type Term, termValues } from '../lib/filter-terms'
 import { formatEnum, type Total } from '../lib/format'
+import { t } from '../lib/i18n'
 import { anyOf, comparison, containsText, dateFilter, expect, parseKey, variableFilters } from './filter-conditions'
 
 // Suggestion is a value that a picker offers.
@@ -32,7 +33,7 @@ export interface FilterModel<F> {
 
 // only returns the single value of a field for which the API has no alternatives.
 export function only(label: string, values: string[]): string {
-  expect(values.length === 1, `one condition on ${label.toLowerCase()}`, values.join(', '))
+  expect(values.length === 1, t('one condition on {name}', { name: label.toLowerCase() }), values.join(', '))
   return values[0]
 }
 
@@ -88,7 +89,7 @@ const maxAlternatives = 64
 // compileTerms returns no filter if any term is invalid: ignoring the term would widen a batch operation.
 export function compileTerms<F>(model: FilterModel<F>, terms: Term[]): { filter?: F; error?: string } {
   try {
-    for (const { kind, value } of terms) expect(!!value.trim(), `a value after "${kind}"`, value)
+    for (const { kind, value } of terms) expect(!!value.trim(), t('a value after "{kind}"', { kind }), value)
     const filter: { $or?: object[] } = {}
     for (const [kind, field] of Object.entries(model.fields)) {
       const values = termValues(terms, kind)
@@ -99,7 +100,9 @@ export function compileTerms<F>(model: FilterModel<F>, terms: Term[]): { filter?
       // The API has a single $or, so it lists every combination of the alternatives.
       filter.$or = (filter.$or ?? [{}]).flatMap((others) => $or.map((option) => ({ ...others, ...option })))
       if (filter.$or.length > maxAlternatives) {
-        throw new Error(`The filter has more than ${maxAlternatives} combinations. Remove some conditions.`)
+        throw new Error(
+          t('The filter has more than {max} combinations. Remove some conditions.', { max: maxAlternatives }),
+        )
       }
     }
     return { filter: model.finish?.(filter as F, terms) ?? (filter as F) }
@@ -115,7 +118,11 @@ export function parseCondition<F>({ fields, defaultKind }: FilterModel<F>, text:
   if (!Object.hasOwn(fields, kind) || (kind === defaultKind && !value)) {
     return { kind: fields.variable && comparison.test(text) ? 'variable' : defaultKind, value: text }
   }
-  expect(/[^\s,]/.test(value), `a value after "${kind}"`, text)
-  expect(!/^[\w-]+\s+(is\s+not\s|!=|[<>]=?\s)/i.test(text), `"${kind}" and a value, without a comparison`, text)
+  expect(/[^\s,]/.test(value), t('a value after "{kind}"', { kind }), text)
+  expect(
+    !/^[\w-]+\s+(is\s+not\s|!=|[<>]=?\s)/i.test(text),
+    t('"{kind}" and a value, without a comparison', { kind }),
+    text,
+  )
   return { kind, value }
 }

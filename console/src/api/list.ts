@@ -1,6 +1,7 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import type { Total } from '../lib/format'
+import { t } from '../lib/i18n'
 import { toJson } from '../lib/json'
 import { useUrlState } from '../lib/url-state'
 import { ApiError, type ApiRequest, type BodyOf, callApi, type Operation, type ResponseOf } from './client'
@@ -123,7 +124,7 @@ export function useList<O extends SearchOperation>(
     setFirstVisible: (index: number) => setVisiblePage(Math.floor(index / pageSize)),
     data: query.data?.pages[0].page,
     // A search without permission returns no items, which must not look like an empty list.
-    error: can(operation) ? query.error : new ApiError(403, 'Ask an administrator for access.'),
+    error: can(operation) ? query.error : new ApiError(403, t('Ask an administrator for access.')),
     filterError,
     refetch: query.refetch,
     sort: request.sort?.[0],

@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from 'react'
 import { withBasePath } from '../lib/base-path'
 import { createEmitter } from '../lib/emitter'
+import { t } from '../lib/i18n'
 import { parseJson, toJson } from '../lib/json'
 
 // The session is stored on the server and identified by an HttpOnly cookie.
@@ -29,6 +30,7 @@ export function setSessionUser(name: string) {
   else localStorage.removeItem(storageKey)
 }
 
+export const sessionUser = () => user
 export const isLoggedIn = () => !!user
 
 // logIn reloads the page on success. Otherwise it returns an error message.
@@ -37,11 +39,12 @@ export async function logIn(username: string, password: string): Promise<string 
     method: 'POST',
     body: toJson({ username, password }),
   }).catch(() => null)
-  if (!response) return 'The server cannot be reached.'
+  if (!response) return t('The server cannot be reached.')
   if (response.ok) {
     setSessionUser(username)
     return void location.reload()
   }
+  if (response.status === 401) return t('The username or password is incorrect.')
   const text = await response.text()
   try {
     return parseJson(text).detail

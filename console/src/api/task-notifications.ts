@@ -5,7 +5,8 @@ import { callApi } from './client'
 import { getLocalUsername } from './current-user'
 import { can } from './server-info'
 import { isLoggedIn } from './session'
-import { type Task, taskFilter } from './tasks'
+import { viewFilter } from './task-filter'
+import type { Task } from './tasks'
 
 // Desktop notifications announce new tasks that are unassigned or assigned to the user. Every tab checks for new tasks;
 // the browser removes duplicates by their tag, which is the task key.
@@ -42,12 +43,12 @@ let needsRecheck = false
 // loadOpenTasks returns open tasks that are unassigned or assigned to the user.
 async function loadOpenTasks(): Promise<Task[]> {
   const user = (isLoggedIn() && (await callApi('getAuthentication').catch(() => null))?.username) || getLocalUsername()
-  const tabs = user ? (['mine', 'open'] as const) : (['open'] as const)
+  const tabs = user ? (['mine', 'unassigned'] as const) : (['unassigned'] as const)
   const results = await Promise.all(
     tabs.map((w) =>
       callApi('searchUserTasks', {
         body: {
-          filter: taskFilter(w, { name: user, groups: [], isAuthenticated: false }),
+          filter: viewFilter(w, user),
           sort: [{ field: 'creationDate', order: 'DESC' }],
           page: { limit: 50 },
         },

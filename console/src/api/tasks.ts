@@ -1,78 +1,122 @@
-import { useMemo } from 'react'
-import { serverNow } from '../lib/clock'
-import { startOfDay } from '../lib/time-zone'
-import type { Schemas } from './client'
-import type { CurrentUser } from './current-user'
-import type { Instance } from './instances'
-import { useApi } from './query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { t } from '../lib/i18n'
+import { parseJson } from '../lib/json'
+import { ApiError, callApi, getConsoleJson, type Schemas } from './client'
+import { can, serverInfo } from './server-info'
 
-export type Task = Schemas['UserTaskResult']
-// TaskTab selects the user's tasks (mine), unassigned tasks (open) or completed tasks (done).
-export type TaskTab = 'mine' | 'open' | 'done'
+// Task is a user task. For a job-based user task, userTaskKey is the job key.
+export type Task = Omit<Schemas['UserTaskResult'], 'processDefinitionVersion' | 'tags'> & { isJob?: boolean }
 
-export function taskFilter(tab: TaskTab, user: CurrentUser): Schemas['UserTaskFilter'] {
-  if (tab === 'done') return { state: 'COMPLETED', ...(user.name && { assignee: user.name }) }
-  if (tab === 'mine') return { state: 'CREATED', assignee: user.name }
-  return { state: 'CREATED', assignee: { $exists: false } }
-}
+export const userTaskJobType = 'io.camunda.zeebe:userTask'
+const jobPrefix = 'job-'
 
-export function useTasks(tab: TaskTab, user: CurrentUser) {
-  const done = tab === 'done'
-  return useApi(
-    'searchUserTasks',
-    {
-      body: {
-        filter: taskFilter(tab, user),
-        sort: done
-          ? [{ field: 'completionDate', order: 'DESC' }]
-          : [
-              { field: 'dueDate', order: 'ASC' },
-              { field: 'priority', order: 'DESC' },
-              { field: 'creationDate', order: 'ASC' },
-            ],
-        page: { limit: 200 },
-      },
-    },
-    { enabled: tab !== 'mine' || !!user.name },
-  )
-}
+// taskId identifies a task of either kind in URLs.
+export const taskId = (task: Task) => (task.isJob ? jobPrefix : '') + task.userTaskKey
+export const taskName = (task: Task, details?: TaskDetails) => task.name || details?.name || task.elementId
+export const processName = (task: Task, details?: TaskDetails) =>
+  task.processName || details?.processName || task.processDefinitionId
 
-// useTaskInstances returns the process instances of the tasks, by key.
-export function useTaskInstances(tasks: Task[]): Record<string, Instance> {
-  const keys = [...new Set(tasks.map((t) => t.processInstanceKey))].sort()
-  const { data } = useApi(
-    'searchProcessInstances',
-    { body: { filter: { processInstanceKey: { $in: keys } }, page: { limit: Math.max(1, keys.length) } } },
-    { enabled: keys.length > 0 },
-  )
-  return useMemo(() => Object.fromEntries((data?.items ?? []).map((i) => [i.processInstanceKey, i])), [data])
-}
-
-// day is one day in milliseconds.
-const day = 86_400_000
-
-// groupByDueDate returns labeled groups of tasks and omits empty groups.
-export function groupByDueDate(tasks: Task[], now = new Date(serverNow())): [string, Task[]][] {
-  const midnight = startOfDay(+now, 1)
-  const groups: [string, Task[]][] = [
-    ['Overdue', []],
-    ['Today', []],
-    ['This week', []],
-    ['Later', []],
-    ['No due date', []],
-  ]
-  for (const task of tasks) {
-    const due = task.dueDate ? Date.parse(task.dueDate) : NaN
-    const group = Number.isNaN(due)
-      ? 4
-      : due < now.getTime()
-        ? 0
-        : due < midnight
-          ? 1
-          : due < midnight + 6 * day
-            ? 2
-            : 3
-    groups[group][1].push(task)
+// jobAsTask reads the attributes of a job-based user task from the headers of its job.
+export function jobAsTask(job: Schemas['JobSearchResult']): Task {
+  const header = (name: string): string | null => job.customHeaders[`io.camunda.zeebe:${name}`] ?? null
+  const date = (name: string) => {
+    const text = header(name)?.replace(/[[@].*/, '') // removes the name of the time zone
+    return text && !Number.isNaN(Date.parse(text)) ? text : null
   }
-  return groups.filter(([, list]) => list.length)
+  const list = (name: string): string[] => {
+    try {
+      return parseJson(header(name) ?? '[]').map(String)
+    } catch {
+      return [header(name)!] // the model sets this header itself
+    }
+  }
+  const isCompleted = job.state === 'COMPLETED'
+  return {
+    ...job,
+    isJob: true,
+    userTaskKey: job.jobKey,
+    elementId: job.elementId ?? '',
+    state: isCompleted ? 'COMPLETED' : job.endTime || job.state === 'ERROR_THROWN' ? 'CANCELED' : 'CREATED',
+    assignee: header('assignee'),
+    candidateGroups: list('candidateGroups'),
+    candidateUsers: list('candidateUsers'),
+    dueDate: date('dueDate'),
+    followUpDate: date('followUpDate'),
+    creationDate: job.creationTime!,
+    completionDate: isCompleted ? job.endTime : null,
+    name: null,
+    processName: null,
+    formKey: null,
+    externalFormReference: null,
+  }
 }
+
+// useTask loads the task with the given taskId.
+export const useTask = (id: string) =>
+  useQuery({
+    queryKey: ['live', 'task', id],
+    gcTime: 0,
+    async queryFn({ signal }): Promise<Task> {
+      if (!id.startsWith(jobPrefix)) return callApi('getUserTask', { path: { userTaskKey: id } }, signal)
+      const filter = { jobKey: id.slice(jobPrefix.length), type: userTaskJobType }
+      const [job] = (await callApi('searchJobs', { body: { filter } }, signal)).items
+      if (!job) throw new ApiError(404, t('Task not found.'))
+      return jobAsTask(job)
+    },
+  })
+
+// TaskDetails holds the current user's permissions on one task, and the data that the public API lacks.
+export interface TaskDetails {
+  name?: string
+  processName?: string
+  isSuspended?: boolean
+  variables?: Record<string, string>
+  canClaim: boolean
+  canUpdate: boolean // includes reassigning and unassigning
+  canComplete: boolean
+  canReadInstance: boolean
+  canReadModel: boolean
+}
+
+// defaultDetails applies to servers without console routes.
+const defaultDetails = { canClaim: true, canUpdate: true, canComplete: true, canReadInstance: true, canReadModel: true }
+
+// useTaskDetails loads the details and the named variables of up to 200 tasks, by key.
+export function useTaskDetails(tasks: Task[], variables: string[] = []) {
+  const keys = tasks.map((task) => task.userTaskKey)
+  return useQuery<Record<string, TaskDetails | undefined>>({
+    queryKey: ['live', 'taskDetails', keys, variables],
+    queryFn: ({ signal }) =>
+      serverInfo.hasConsoleRoutes
+        ? getConsoleJson('/console/tasks/details', signal, { keys, variables })
+        : Object.fromEntries(keys.map((key) => [key, defaultDetails])),
+    enabled: keys.length > 0,
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+    // Only users who may read an instance get live updates about its suspension.
+    refetchInterval: ({ state }) => Object.values(state.data ?? {}).some((d) => !d?.canReadInstance) && 15_000,
+  })
+}
+
+// TaskDefinition holds the parts of the model that describe a task.
+export interface TaskDefinition {
+  documentation?: string
+  schema?: string // of a linked or embedded form
+  externalForm?: string | null
+  scopeKeys?: string[] // innermost first
+}
+
+export const useTaskDefinition = ({ userTaskKey, processDefinitionKey, externalFormReference }: Task) =>
+  useQuery<TaskDefinition>({
+    queryKey: ['fixed', 'taskDefinition', userTaskKey, processDefinitionKey],
+    async queryFn({ signal }) {
+      if (serverInfo.hasConsoleRoutes) {
+        return getConsoleJson('/console/tasks/definition', signal, { keys: [userTaskKey] })
+      }
+      const form = await callApi('getUserTaskForm', { path: { userTaskKey } }, signal)
+      return { schema: form?.schema, externalForm: externalFormReference }
+    },
+  })
+
+// startsOnTasks reports whether the task list replaces the dashboard, which the user may not read.
+export const startsOnTasks = () => can('searchUserTasks') && !can('searchProcessDefinitions', 'searchProcessInstances')

@@ -25,7 +25,7 @@ export async function loadScopeVariables(instance: string, scopes = [instance]):
   return new Map(results.sort((a, b) => depth(a) - depth(b)).map((v) => [v.name, v.value]))
 }
 
-export type Variable = Schemas['VariableSearchResult']
+export type Variable = Pick<Schemas['VariableSearchResult'], 'name' | 'value'>
 
 export const valuesByName = (variables: Variable[]): Record<string, unknown> =>
   Object.fromEntries(variables.map((v) => [v.name, parseJson(v.value)]))

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useCombobox } from 'downshift'
 import { useId, useLayoutEffect, useState } from 'react'
 import type { Suggest } from '../api/filter-model'
+import { t } from '../lib/i18n'
 import { useDebounced } from '../lib/use-debounced'
 import { QueryStatus } from './query-status'
 
@@ -42,7 +43,7 @@ export function Combobox({ label, suggest, name, defaultValue = '', onChange }: 
       <label {...box.getLabelProps()}>{label}</label>
       <input className="input" name={name} {...box.getInputProps()} />
       <div className="suggestions" hidden={!box.isOpen || (!!page && !items.length)}>
-        <ul {...box.getMenuProps({ 'aria-label': 'Suggestions' })}>
+        <ul {...box.getMenuProps({ 'aria-label': t('Suggestions') })}>
           {box.isOpen &&
             items.map((item, index) => (
               <li key={item.value} className="truncate" {...box.getItemProps({ item, index })}>
@@ -51,7 +52,7 @@ export function Combobox({ label, suggest, name, defaultValue = '', onChange }: 
             ))}
         </ul>
         {box.isOpen && <QueryStatus query={query} subject="suggestions" compact />}
-        {page && (page.hasMoreTotalItems || page.totalItems > items.length) && <small>Type to find more.</small>}
+        {page && (page.hasMoreTotalItems || page.totalItems > items.length) && <small>{t('Type to find more.')}</small>}
       </div>
     </div>
   )

@@ -10,6 +10,7 @@ import { tenantQuery } from '../api/tenant'
 import { useLatestVersions } from '../api/versions'
 import { withBasePath } from '../lib/base-path'
 import { formatDateTime } from '../lib/format'
+import { t } from '../lib/i18n'
 import { toJson } from '../lib/json'
 import { useDebounced } from '../lib/use-debounced'
 import { pickFilesToDeploy } from './deploy-dialog'
@@ -88,7 +89,7 @@ function PaletteDialog({ onClose }: { onClose: () => void }) {
     <dialog
       ref={dialog}
       className="palette"
-      aria-label="Search or run a command"
+      aria-label={t('Search or run a command')}
       onCancel={(e) => {
         e.preventDefault()
         onClose()
@@ -102,8 +103,8 @@ function PaletteDialog({ onClose }: { onClose: () => void }) {
           aria-expanded="true"
           aria-controls="found"
           aria-activedescendant={results.length ? `found-${activeIndex}` : undefined}
-          aria-label="Search or run a command"
-          placeholder="Search or run a command"
+          aria-label={t('Search or run a command')}
+          placeholder={t('Search or run a command')}
           value={text}
           onInput={(e) => {
             setText(e.currentTarget.value)
@@ -119,13 +120,13 @@ function PaletteDialog({ onClose }: { onClose: () => void }) {
         />
         {page.pageTitle && <span className="pill">in {page.pageTitle}</span>}
       </div>
-      <ul id="found" role="listbox" aria-label="Results">
+      <ul id="found" role="listbox" aria-label={t('Results')}>
         {results.map((f, i) => {
           const head = f.group !== results[i - 1]?.group && f.group
           return [
             head && (
               <li key={head} role="presentation" className="group">
-                {head}
+                {t(head)}
               </li>
             ),
             <li
@@ -149,16 +150,16 @@ function PaletteDialog({ onClose }: { onClose: () => void }) {
         })}
         {!results.length && (
           <li role="presentation" className="group">
-            No results.
+            {t('No results.')}
           </li>
         )}
       </ul>
       <div className="hints">
         <span>
-          <kbd>↑</kbd> <kbd>↓</kbd> select
+          <kbd>↑</kbd> <kbd>↓</kbd> {t('select')}
         </span>
         <span>
-          <kbd>Ctrl</kbd> <kbd>↵</kbd> new tab
+          <kbd>{t('Ctrl')}</kbd> <kbd>↵</kbd> {t('new tab')}
         </span>
         <span className="grow" />
         <button
@@ -167,7 +168,7 @@ function PaletteDialog({ onClose }: { onClose: () => void }) {
             showHelp()
           }}
         >
-          <kbd>?</kbd> keyboard shortcuts
+          <kbd>?</kbd> {t('keyboard shortcuts')}
         </button>
       </div>
     </dialog>
@@ -248,12 +249,12 @@ function usePaletteItems(typed: string, actions: Action[]): PaletteItem[] {
   const commands: PaletteItem[] = [
     ...actions.map((a) => ({ text: a.text, note: a.note ?? '', run: a.run })),
     ...(can('createDeployment') ? [{ text: 'Deploy files', note: 'BPMN, DMN and forms', run: pickFilesToDeploy }] : []),
-    ...views.map((v) => ({ text: v.name, note: 'saved filter', run: to(v.address) })),
+    ...views.map((v) => ({ text: v.name, note: t('saved filter'), run: to(v.address) })),
 
     ...(serverInfo.hasConsoleRoutes
-      ? [{ text: 'Read the documentation', note: 'and the API reference', run: () => void window.open(docsUrl) }]
+      ? [{ text: t('Read the documentation'), note: t('and the API reference'), run: () => void window.open(docsUrl) }]
       : []),
-    ...visibleNavItems().map((a) => ({ text: `Go to ${a.name}`, note: '', run: to(a.to) })),
+    ...visibleNavItems().map((a) => ({ text: t('Go to {name}', { name: a.name }), note: '', run: to(a.to) })),
     ...(typed ? destinations : []).filter((d) => can(d.operation)).map((d) => ({ ...d, run: to(d.to) })),
   ]
     .filter((a) => matches(a.text, a.note))

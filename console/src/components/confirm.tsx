@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useCommand } from '../api/query'
 import { describeMatches, type Total } from '../lib/format'
+import { t } from '../lib/i18n'
 import { Dialog } from './dialog'
 import { QueryStatus } from './query-status'
 
@@ -65,7 +66,7 @@ function ConfirmDialog({ pending, onClose }: { pending: Pending; onClose: () => 
       {count.error && <QueryStatus query={count} subject="the number of matches" compact />}
       <div className="dialog-actions">
         <button className="btn" autoFocus onClick={onClose}>
-          Back
+          {t('Back')}
         </button>
         <button
           className="btn primary"

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatTotal } from '../lib/format'
+import { t } from '../lib/i18n'
 import { DataTable, type DataTableProps } from './data-table'
 import { QueryStatus } from './query-status'
 
@@ -20,7 +21,8 @@ export function DataList<T extends object>(props: DataListProps<T>) {
   const {
     empty = (
       <>
-        <b>No results.</b>Remove a condition to see more.
+        <b>{t('No results.')}</b>
+        {t('Remove a condition to see more.')}
       </>
     ),
   } = props
@@ -36,7 +38,7 @@ export function DataList<T extends object>(props: DataListProps<T>) {
       {toolbar && <div className="toolbar">{toolbar}</div>}
       {list.filterError ? (
         <p className="empty failed" role="alert">
-          <b>The filter is invalid.</b>
+          <b>{t('The filter is invalid.')}</b>
           {list.filterError}
         </p>
       ) : (
@@ -53,10 +55,10 @@ export function DataList<T extends object>(props: DataListProps<T>) {
             <span className="grow" />
             {canSelectMore && (
               <button className="link" onClick={selection.selectAllMatches}>
-                Select all {formatTotal(total)} that match
+                {t('Select all {total} that match', { total: formatTotal(total) })}
               </button>
             )}
-            {hasSelection && <span>{formatTotal(selection.total)} selected</span>}
+            {hasSelection && <span>{t('{total} selected', { total: formatTotal(selection.total) })}</span>}
             {hasSelection ? props.selectionActions : props.actions}
           </div>
           <DataTable {...props} />

@@ -3,6 +3,7 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { useLocation } from 'wouter'
 import type { List } from '../api/list'
+import { t } from '../lib/i18n'
 import { Checkbox } from './checkbox'
 import type { RowSelection } from './selection'
 
@@ -62,7 +63,7 @@ export function DataTable<T extends object>(props: DataTableProps<T>) {
       ref={scroller}
       tabIndex={0}
       role="group"
-      aria-label={`Rows of ${props.label}`}
+      aria-label={t('Rows of {name}', { name: props.label })}
       hidden={!list.items.length && !!(list.data || list.error)}
     >
       <table className="grid">
@@ -73,7 +74,7 @@ export function DataTable<T extends object>(props: DataTableProps<T>) {
                 <Checkbox
                   checked={isAllSelected}
                   disabled={!list.items.length}
-                  label="Select all loaded rows"
+                  label={t('Select all loaded rows')}
                   onChange={() => selection.select(isAllSelected ? [] : list.items.map(rowKey))}
                 />
               </th>
@@ -119,7 +120,7 @@ export function DataTable<T extends object>(props: DataTableProps<T>) {
                   <td className="select">
                     <Checkbox
                       checked={selection.has(key)}
-                      label={`Select ${rowLabel(item)}`}
+                      label={t('Select {name}', { name: rowLabel(item) })}
                       onChange={() => selection.toggle(key)}
                     />
                   </td>

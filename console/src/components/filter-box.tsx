@@ -7,6 +7,7 @@ import type { FilterState } from '../api/use-filter'
 import { serverNow } from '../lib/clock'
 import { findTimeRange, type Term } from '../lib/filter-terms'
 import { formatDateTime, formatTime } from '../lib/format'
+import { t } from '../lib/i18n'
 import { FilterPicker } from './filter-picker'
 
 interface FilterProps<F> {
@@ -19,11 +20,11 @@ function labelOf({ kind, value }: Term, names: Record<string, string>, picker?: 
   const range = picker === 'date' && value.includes(':') && findTimeRange([{ kind, value }], kind)
   if (range) {
     const format = serverNow() - range.from < 86_400_000 ? formatTime : formatDateTime
-    return [kind, `${format(range.from)} to ${format(range.to)}`]
+    return [t(kind), t('{from} to {to}', { from: format(range.from), to: format(range.to) })]
   }
-  if (picker !== 'variable') return [kind, (kind === 'at' && names[value]) || value]
+  if (picker !== 'variable') return [t(kind), (kind === 'at' && names[value]) || value]
   const { name, operator, value: operand } = splitVariable(value)
-  return [name, operator ? `${operator} ${operand}` : 'is set']
+  return [name, operator ? `${t(operator)} ${operand}` : t('is set')]
 }
 
 // UnknownVariable explains an empty result that is caused by a misspelled variable name.
@@ -37,7 +38,7 @@ function UnknownVariable({ name }: { name: string }) {
   if (!data || data.items.length) return null
   return (
     <p className="filter-message muted" role="status">
-      No instance has a variable named "{name}". Fields inside an object cannot be searched.
+      {t('No instance has a variable named "{name}". Fields inside an object cannot be searched.', { name })}
     </p>
   )
 }
@@ -65,13 +66,16 @@ export function FilterBox<F>({ state: { model, terms, setTerms: onChange }, name
   const variables = new Set(terms.filter((t) => t.kind === 'variable').map((t) => splitVariable(t.value).name))
   const field = (
     <div className="filter" role="search" onClick={() => box.current?.focus()}>
-      {terms.map((t, i) => {
-        const [kind, value] = labelOf(t, names, model.fields[t.kind].picker)
+      {terms.map((term, i) => {
+        const [kind, value] = labelOf(term, names, model.fields[term.kind].picker)
         return (
           <span className="term" key={i}>
             <b>{kind}</b>
             <span className="truncate">{value}</span>
-            <button aria-label={`Remove ${kind} ${value}`} onClick={() => onChange(terms.filter((_, n) => n !== i))}>
+            <button
+              aria-label={t('Remove {name}', { name: `${kind} ${value}` })}
+              onClick={() => onChange(terms.filter((_, n) => n !== i))}
+            >
               ×
             </button>
           </span>
@@ -80,7 +84,7 @@ export function FilterBox<F>({ state: { model, terms, setTerms: onChange }, name
       <input
         ref={box}
         className="grow"
-        aria-label="Filter"
+        aria-label={t('Filter')}
         data-key="/"
         placeholder={terms.length ? '' : model.hint}
         value={text}
@@ -109,7 +113,7 @@ export function FilterBox<F>({ state: { model, terms, setTerms: onChange }, name
       <kbd>/</kbd>
       {error && (
         <p className="filter-message error" role="alert">
-          The condition was not applied. {error}
+          {t('The condition was not applied.')} {error}
         </p>
       )}
       {[...variables].map((name) => (
@@ -121,7 +125,7 @@ export function FilterBox<F>({ state: { model, terms, setTerms: onChange }, name
     <>
       {field}
       <button className="btn small" onClick={() => setPicking(true)}>
-        Add conditions
+        {t('Add conditions')}
       </button>
       {isPicking && <FilterPicker fields={model.fields} onAdd={append} onClose={() => setPicking(false)} />}
     </>

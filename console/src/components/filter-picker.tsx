@@ -2,6 +2,7 @@ import { useState } from 'react'
 import type { FilterField, FilterModel } from '../api/filter-model'
 import type { Term } from '../lib/filter-terms'
 import { capitalize } from '../lib/format'
+import { t } from '../lib/i18n'
 import { Combobox } from './combobox'
 import { Dialog } from './dialog'
 
@@ -45,8 +46,8 @@ function FieldInputs({
     case 'date':
       return (
         <div className="flex-row">
-          <Input label={`${label} on or after`} name={kind} type="date" />
-          <Input label={`${label} on or before`} name={kind} type="date" />
+          <Input label={t('{label} on or after', { label })} name={kind} type="date" />
+          <Input label={t('{label} on or before', { label })} name={kind} type="date" />
         </div>
       )
     case 'variable':
@@ -54,13 +55,13 @@ function FieldInputs({
         <div className="flex-row">
           <Input label={label} name={kind} />
           <label className="field">
-            <span>Operator</span>
+            <span>{t('Operator')}</span>
             <select className="input" name={kind}>
-              <option>is</option>
-              <option>is not</option>
+              <option value="is">{t('is')}</option>
+              <option value="is not">{t('is not')}</option>
             </select>
           </label>
-          <Input label="Value" name={kind} />
+          <Input label={t('Value')} name={kind} />
         </div>
       )
     case 'text':
@@ -86,7 +87,7 @@ export function FilterPicker({ fields, onAdd, onClose }: FilterPickerProps) {
     }
   }
   return (
-    <Dialog title="Add conditions" onClose={onClose}>
+    <Dialog title={t('Add conditions')} onClose={onClose}>
       <form
         className="form"
         onSubmit={(e) => {
@@ -104,10 +105,10 @@ export function FilterPicker({ fields, onAdd, onClose }: FilterPickerProps) {
         )}
         <div className="dialog-actions">
           <button className="btn primary" type="submit">
-            Apply
+            {t('Apply')}
           </button>
           <button className="btn" type="button" onClick={onClose}>
-            Back
+            {t('Back')}
           </button>
         </div>
       </form>

@@ -1,24 +1,26 @@
 import type { Operation } from '../api/client'
 import { can } from '../api/server-info'
+import { startsOnTasks } from '../api/tasks'
+import { t } from '../lib/i18n'
 
 // navItems lists the main navigation links, their shortcut keys and the operations that make them visible.
 const navItems: { name: string; to: string; key: string; requiresAny: Operation[] }[] = [
-  { name: 'Dashboard', to: '/', key: 'h', requiresAny: [] },
+  { name: t('Dashboard'), to: '/', key: 'h', requiresAny: [] },
   {
-    name: 'Processes',
+    name: t('Processes'),
     to: '/processes',
     key: 'p',
     requiresAny: ['searchProcessDefinitions'],
   },
-  { name: 'Instances', to: '/instances', key: 'n', requiresAny: ['searchProcessInstances'] },
-  { name: 'Incidents', to: '/incidents', key: 'i', requiresAny: ['searchIncidents'] },
-  { name: 'Workers', to: '/workers', key: 'w', requiresAny: ['searchJobs'] },
-  { name: 'Batch operations', to: '/batches', key: 'b', requiresAny: ['searchBatchOperations'] },
-  { name: 'Tasks', to: '/tasks', key: 't', requiresAny: ['searchUserTasks'] },
-  { name: 'Decisions', to: '/decisions', key: 'd', requiresAny: ['searchDecisionDefinitions'] },
-  { name: 'Modeler', to: '/models', key: 'm', requiresAny: ['createDeployment'] },
+  { name: t('Instances'), to: '/instances', key: 'n', requiresAny: ['searchProcessInstances'] },
+  { name: t('Incidents'), to: '/incidents', key: 'i', requiresAny: ['searchIncidents'] },
+  { name: t('Workers'), to: '/workers', key: 'w', requiresAny: ['searchJobs'] },
+  { name: t('Batch operations'), to: '/batches', key: 'b', requiresAny: ['searchBatchOperations'] },
+  { name: t('Tasks'), to: '/tasks', key: 't', requiresAny: ['searchUserTasks', 'completeJob'] },
+  { name: t('Decisions'), to: '/decisions', key: 'd', requiresAny: ['searchDecisionDefinitions'] },
+  { name: t('Modeler'), to: '/models', key: 'm', requiresAny: ['createDeployment'] },
   {
-    name: 'Admin',
+    name: t('Admin'),
     to: '/admin',
     key: 'a',
     requiresAny: [
@@ -35,7 +37,8 @@ const navItems: { name: string; to: string; key: string; requiresAny: Operation[
   },
 ]
 // visibleNavItems returns the navigation items that the user has permission to use.
-export const visibleNavItems = () => navItems.filter((a) => !a.requiresAny.length || a.requiresAny.some((o) => can(o)))
+export const visibleNavItems = () =>
+  navItems.filter((a) => (a.to === '/' ? !startsOnTasks() : a.requiresAny.some((o) => can(o))))
 
 // navItemAt returns the navigation item that a path belongs to.
 export const navItemAt = (path: string) => navItems.find(({ to }) => path === to || path.startsWith(to + '/'))

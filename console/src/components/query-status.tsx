@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ApiError } from '../api/client'
+import { t } from '../lib/i18n'
 
 // QueryState is the part of a query's result that determines its status. useApi and useList return one.
 export interface QueryState {
@@ -21,7 +22,7 @@ export function QueryStatus({ query: { data, error, refetch }, subject, empty, c
   if (!error && data === undefined)
     return (
       <p className={className} role="status" aria-busy="true">
-        Loading {subject}…
+        {t('Loading {subject}…', { subject })}
       </p>
     )
   if (!error) return empty ? <p className={className}>{empty}</p> : null
@@ -30,15 +31,15 @@ export function QueryStatus({ query: { data, error, refetch }, subject, empty, c
     <p className={`${className} failed`} role="alert">
       <b>
         {status === 403
-          ? `You do not have permission to see ${subject}.`
+          ? t('You do not have permission to see {subject}.', { subject })
           : data
-            ? `Could not refresh ${subject}. The data may be out of date.`
-            : `Could not load ${subject}.`}
+            ? t('Could not refresh {subject}. The data may be out of date.', { subject })
+            : t('Could not load {subject}.', { subject })}
       </b>
       {error.message}{' '}
       {refetch && status !== 403 && (
         <button type="button" className="link" onClick={() => refetch()}>
-          Reload
+          {t('Reload')}
         </button>
       )}
     </p>

@@ -3,39 +3,40 @@ import { Link, useLocation, useSearch } from 'wouter'
 import { useCommand } from '../api/query'
 import { deleteSavedFilter, saveFilter, useSavedFilters } from '../api/saved-filters'
 import { serverInfo } from '../api/server-info'
+import { t } from '../lib/i18n'
 import { confirmAction } from './confirm'
 import { Dialog } from './dialog'
 
-// SavedFilters saves the current URL under a name and lists the saved filters.
-export function SavedFilters() {
+// SavedFilters saves an address, by default the current URL, under a name and lists the saved filters.
+export function SavedFilters(props: { address?: string }) {
   const [pathname] = useLocation()
   const search = useSearch()
   const filters = useSavedFilters()
   const [open, show] = useState(false)
   const [name, setName] = useState('')
-  const address = pathname + (search && '?' + search)
+  const address = props.address ?? pathname + (search && '?' + search)
   const save = useCommand(
     async () => {
       await saveFilter({ name: name.trim(), address })
       show(false)
       setName('')
     },
-    () => `Saved as ${name.trim()}.`,
+    () => t('Saved as {name}.', { name: name.trim() }),
   )
   const remove = (name: string) =>
     confirmAction({
-      action: 'Delete saved filter',
-      effect: `"${name}" is removed from all your devices.`,
+      action: t('Delete saved filter'),
+      effect: t('"{name}" is removed from all your devices.', { name }),
       run: () => deleteSavedFilter(name),
     })
   if (!serverInfo.hasConsoleRoutes) return null
   return (
     <>
       <button className="btn small" onClick={() => show(true)}>
-        Saved filters
+        {t('Saved filters')}
       </button>
       {open && (
-        <Dialog title="Saved filters" onClose={() => show(false)}>
+        <Dialog title={t('Saved filters')} onClose={() => show(false)}>
           {filters.length > 0 && (
             <ul className="item-list">
               {filters.map((v) => (
@@ -48,7 +49,11 @@ export function SavedFilters() {
                   >
                     {v.name}
                   </Link>
-                  <button className="faint" aria-label={`Delete ${v.name}`} onClick={() => remove(v.name)}>
+                  <button
+                    className="faint"
+                    aria-label={t('Delete {name}', { name: v.name })}
+                    onClick={() => remove(v.name)}
+                  >
                     ×
                   </button>
                 </li>
@@ -63,7 +68,7 @@ export function SavedFilters() {
             }}
           >
             <label className="field">
-              <span>Save the current filter as</span>
+              <span>{t('Save the current filter as')}</span>
               <input
                 className="input"
                 required
@@ -75,10 +80,10 @@ export function SavedFilters() {
             </label>
             <div className="dialog-actions">
               <button className="btn primary" type="submit" disabled={save.isPending}>
-                Save
+                {t('Save')}
               </button>
               <button className="btn" type="button" onClick={() => show(false)}>
-                Close
+                {t('Close')}
               </button>
             </div>
           </form>

@@ -2,33 +2,35 @@ import { useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { serverInfo } from '../api/server-info'
 import { withBasePath } from '../lib/base-path'
+import { t } from '../lib/i18n'
 import { Dialog } from './dialog'
 import { visibleNavItems } from './navigation'
 import { openPalette } from './page-actions'
 
 // shortcutList returns the keys and description of each keyboard shortcut.
 const shortcutList = (): [string, string][] => [
-  ['Ctrl K', 'open the command palette'],
-  ['/', 'filter'],
-  ['j  k', 'next, previous row'],
-  ['Enter', 'open the row'],
-  ['x', 'select the row'],
-  ['t', 'expand or collapse the timeline'],
-  ['Space', 'replay an instance'],
-  ['[  ]', 'previous, next history event'],
-  ['Esc', 'back to live, or close'],
-  ['Ctrl Enter', 'complete a task'],
+  ['Ctrl K', t('open the command palette')],
+  ['/', t('filter')],
+  ['j  k', t('next, previous row')],
+  ['Enter', t('open the row')],
+  ['x', t('select the row')],
+  ['t', t('expand or collapse the timeline')],
+  ['Space', t('replay an instance')],
+  ['[  ]', t('previous, next history event')],
+  ['Esc', t('back to live, or close')],
+  ['Ctrl Enter', t('complete a task')],
   [
     'g  then  ' +
       visibleNavItems()
         .map((a) => a.key)
         .join(' '),
-    'go to ' +
+    t('go to') +
+      ' ' +
       visibleNavItems()
         .map((a) => a.name)
         .join(', '),
   ],
-  ['?', 'this list'],
+  ['?', t('this list')],
 ]
 
 // open opens the help dialog. It does nothing until the dialog's host is mounted.
@@ -50,7 +52,7 @@ function moveRowFocus(by: number) {
   const at = rows.findIndex((r) => r.contains(document.activeElement))
   const next = rows[Math.max(0, Math.min(rows.length - 1, at + by))]
   if (!next) return
-  const target = next.querySelector<HTMLElement>(':scope > a') ?? next
+  const target = next.querySelector<HTMLElement>(':scope > a, .task-list a.entry') ?? next
   if (target === next) next.tabIndex = -1
   target.focus()
   if (target !== next) target.click() // master-detail lists open the focused row
@@ -108,21 +110,21 @@ export function GlobalShortcuts() {
   }, [])
   if (!shown) return null
   return (
-    <Dialog title="Help" onClose={() => show(false)}>
+    <Dialog title={t('Help')} onClose={() => show(false)}>
       {serverInfo.hasConsoleRoutes && (
         <div className="flex-row">
           <a className="btn" href={docsUrl} target="_blank" rel="noopener">
-            Documentation
+            {t('Documentation')}
           </a>
           <a className="btn" href={docsUrl + 'api'} target="_blank" rel="noopener">
-            API reference
+            {t('API reference')}
           </a>
         </div>
       )}
       <dl className="shortcut-list">
         {shortcutList().map(([keys, description]) => (
           <div key={keys}>
-            <dt>{keys.split(/ +/).map((k) => (k === 'then' ? ' then ' : <kbd key={k}>{k}</kbd>))}</dt>
+            <dt>{keys.split(/ +/).map((k) => (k === 'then' ? ` ${t('then')} ` : <kbd key={k}>{t(k)}</kbd>))}</dt>
             <dd>{description}</dd>
           </div>
         ))}
@@ -136,11 +138,11 @@ export function GlobalShortcuts() {
             setSingle(!single)
           }}
         />{' '}
-        Enable single-key shortcuts
+        {t('Enable single-key shortcuts')}
       </label>
       <div className="dialog-actions">
         <button className="btn" autoFocus onClick={() => show(false)}>
-          Close
+          {t('Close')}
         </button>
       </div>
     </Dialog>

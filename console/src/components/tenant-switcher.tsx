@@ -1,5 +1,6 @@
 import { queryClient } from '../api/query'
 import { selectTenant, tenants, useTenant } from '../api/tenant'
+import { t } from '../lib/i18n'
 import { useUrlState } from '../lib/url-state'
 
 // TenantSwitcher selects the tenant for all pages and clears the cached queries.
@@ -15,12 +16,12 @@ export function TenantSwitcher({ className }: { className: string }) {
   return (
     <select
       className={className}
-      aria-label="Tenant"
-      title="Tenant"
+      aria-label={t('Tenant')}
+      title={t('Tenant')}
       value={tenant}
       onChange={(e) => change(e.currentTarget.value)}
     >
-      <option value="">All tenants</option>
+      <option value="">{t('All tenants')}</option>
       {tenants().map((t) => (
         <option key={t.id} value={t.id}>
           {t.name || t.id}

@@ -4,6 +4,7 @@ import { useConnectionState } from '../api/live-updates'
 import { type Counts, type Series, sum, sumSeries, useSeries } from '../api/series'
 import { type TimeRange, timeRangeTerm } from '../lib/filter-terms'
 import { formatCount, formatDay, formatTime, formatTimeWithSeconds } from '../lib/format'
+import { t } from '../lib/i18n'
 import { period, periodLabels } from '../lib/period'
 import { useNow } from '../lib/use-now'
 
@@ -114,7 +115,7 @@ export function PeriodAxis({ series }: { series: Series }) {
 export function ConnectionStatus({ name, note }: { name?: ReactNode; note?: ReactNode }) {
   const connection = useConnectionState()
   const now = useNow()
-  const label = { live: 'Live', polling: 'Every 5 s', lost: 'Reconnecting' }[connection]
+  const label = { live: t('Live'), polling: t('Every 5 s'), lost: t('Reconnecting') }[connection]
   return (
     <div className={`live ${connection}`}>
       <i />
@@ -267,13 +268,13 @@ export function Timeline({ children, hasControls }: { children: ReactNode; hasCo
   const isSmall = useSyncExternalStore(onResize, () => innerWidth <= 700 || innerHeight <= 700)
   const isCollapsible = !hasControls && (isSmall || /^\/(tasks|admin)/.test(pathname))
   return (
-    <footer className="timeline" aria-label="Timeline">
+    <footer className="timeline" aria-label={t('Timeline')}>
       {(isExpanded || !isCollapsible) && children}
       {isCollapsible && (
         <div className="timeline-toggle">
           {!isExpanded && <ConnectionStatus />}
           <button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-            {isExpanded ? 'Hide timeline' : 'Show timeline'}
+            {isExpanded ? t('Hide timeline') : t('Show timeline')}
           </button>
         </div>
       )}

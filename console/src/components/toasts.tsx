@@ -1,4 +1,5 @@
 import { Link } from 'wouter'
+import { t } from '../lib/i18n'
 import { dismissToast, useToasts } from '../lib/toasts'
 
 export function Toasts() {
@@ -12,11 +13,11 @@ export function Toasts() {
             {n.text}{' '}
             {n.href && (
               <Link className="link" href={n.href} onClick={() => dismissToast(n.id)}>
-                View details
+                {t('View details')}
               </Link>
             )}
           </span>
-          <button onClick={() => dismissToast(n.id)} aria-label="Close">
+          <button onClick={() => dismissToast(n.id)} aria-label={t('Close')}>
             ×
           </button>
         </div>

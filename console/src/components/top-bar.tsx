@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react'
 import { Link, useLocation } from 'wouter'
 import { useApi } from '../api/query'
 import { formatTotal } from '../lib/format'
+import { t } from '../lib/i18n'
 import { navItemAt, visibleNavItems } from './navigation'
 import { openPalette } from './page-actions'
 import { showHelp } from './shortcuts'
@@ -36,23 +37,23 @@ function NavCount({ area }: { area: string }) {
   const incidents = useApi(
     'searchIncidents',
     { body: { filter: { state: 'ACTIVE' }, page: { limit: 1 } } },
-    { enabled: area === 'Incidents' },
+    { enabled: area === '/incidents' },
   )
   const tasks = useApi(
     'searchUserTasks',
     { body: { filter: { state: 'CREATED' }, page: { limit: 1 } } },
-    { enabled: area === 'Tasks' },
+    { enabled: area === '/tasks' },
   )
-  const query = area === 'Incidents' ? incidents : tasks
+  const query = area === '/incidents' ? incidents : tasks
   if (query.error)
     return (
-      <span className="n" title="The number could not be loaded.">
+      <span className="n" title={t('The number could not be loaded.')}>
         ?
       </span>
     )
   const results = query.data?.page
   if (!results?.totalItems) return null
-  return <span className={area === 'Incidents' ? 'n error' : 'n wait'}>{formatTotal(results)}</span>
+  return <span className={area === '/incidents' ? 'n error' : 'n wait'}>{formatTotal(results)}</span>
 }
 
 export function TopBar() {
@@ -71,13 +72,13 @@ export function TopBar() {
         <Logo />
         Tutti
       </Link>
-      <nav aria-label="Main" ref={nav}>
+      <nav aria-label={t('Main')} ref={nav}>
         {visibleNavItems().map(({ name, to }) => {
           const current = navItemAt(pathname)?.to === to
           return (
             <Link key={to} href={to} aria-current={current ? 'page' : undefined}>
               {name}
-              {(name === 'Incidents' || name === 'Tasks') && <NavCount area={name} />}
+              {(to === '/incidents' || to === '/tasks') && <NavCount area={to} />}
             </Link>
           )
         })}
@@ -85,11 +86,11 @@ export function TopBar() {
       <span className="grow" />
       <button className="palette-button" onClick={openPalette}>
         <SearchIcon />
-        <span className="grow">Search or run a command</span>
-        <kbd aria-hidden="true">Ctrl K</kbd>
+        <span className="grow">{t('Search or run a command')}</span>
+        <kbd aria-hidden="true">{t('Ctrl')} K</kbd>
       </button>
       <TenantSwitcher className="tenant" />
-      <button className="avatar help" aria-label="Help" title="Help (?)" onClick={showHelp}>
+      <button className="avatar help" aria-label={t('Help')} title={t('Help (?)')} onClick={showHelp}>
         ?
       </button>
       <UserMenu />

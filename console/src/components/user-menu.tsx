@@ -5,12 +5,15 @@ import { logOut } from '../api/session'
 import { setTaskNotifications, supportsTaskNotifications, useTaskNotificationsEnabled } from '../api/task-notifications'
 import { tenants } from '../api/tenant'
 import { initials } from '../lib/format'
+import { t } from '../lib/i18n'
 import { timeZone, timeZones } from '../lib/time-zone'
 import { Dialog } from './dialog'
+import { LanguageSelect } from './language-select'
 import { docsUrl } from './shortcuts'
 import { TenantSwitcher } from './tenant-switcher'
 
 const themes = ['light', 'dark', 'system'] as const
+const themeLabels = { light: t('light'), dark: t('dark'), system: t('system') }
 
 function applyTheme(theme: (typeof themes)[number]) {
   if (theme === 'system') localStorage.removeItem('theme')
@@ -34,13 +37,13 @@ export function UsernameForm({ onDone }: { onDone?: () => void }) {
     >
       <input
         className="input grow"
-        aria-label="Username"
+        aria-label={t('Username')}
         required
         value={name}
         onInput={(e) => setName(e.currentTarget.value)}
       />
       <button className="btn" type="submit">
-        Save
+        {t('Save')}
       </button>
     </form>
   )
@@ -57,8 +60,8 @@ export function UserMenu() {
     <>
       <button
         className="avatar"
-        aria-label={user.name ? `User menu: ${user.name}` : 'User menu'}
-        title={user.name || 'User menu'}
+        aria-label={user.name ? `${t('User menu')}: ${user.name}` : t('User menu')}
+        title={user.name || t('User menu')}
         onClick={() => setOpen(true)}
       >
         {user.name ? (
@@ -71,22 +74,22 @@ export function UserMenu() {
         )}
       </button>
       {open && (
-        <Dialog title={user.name || 'User menu'} onClose={() => setOpen(false)}>
+        <Dialog title={user.name || t('User menu')} onClose={() => setOpen(false)}>
           {!user.isAuthenticated && (
             <div className="field">
-              <span>Username for task assignment</span>
+              <span>{t('Username for task assignment')}</span>
               <UsernameForm onDone={() => setOpen(false)} />
             </div>
           )}
           {tenants().length > 1 && (
             <label className="field narrow">
-              <span>Tenant</span>
+              <span>{t('Tenant')}</span>
               <TenantSwitcher className="input" />
             </label>
           )}
           <div className="field">
-            <span>Theme</span>
-            <div className="segmented" role="group" aria-label="Theme">
+            <span>{t('Theme')}</span>
+            <div className="segmented" role="group" aria-label={t('Theme')}>
               {themes.map((t) => (
                 <button
                   key={t}
@@ -96,13 +99,14 @@ export function UserMenu() {
                     setTheme(t)
                   }}
                 >
-                  {t}
+                  {themeLabels[t]}
                 </button>
               ))}
             </div>
           </div>
+          <LanguageSelect />
           <label className="field">
-            <span>Time zone</span>
+            <span>{t('Time zone')}</span>
             <select
               className="input"
               defaultValue={timeZone.get()}
@@ -115,22 +119,22 @@ export function UserMenu() {
           </label>
           {supportsTaskNotifications() && (
             <div className="field">
-              <span>New tasks</span>
+              <span>{t('New tasks')}</span>
               <label className="flex-row">
                 <input
                   type="checkbox"
                   checked={notificationsEnabled}
                   onChange={async (e) => setBlocked(!(await setTaskNotifications(e.currentTarget.checked)))}
                 />{' '}
-                <span className="grow">Show desktop notifications</span>
+                <span className="grow">{t('Show desktop notifications')}</span>
               </label>
-              {isBlocked && <small>Notifications are blocked. Allow them in the browser's site settings.</small>}
+              {isBlocked && <small>{t("Notifications are blocked. Allow them in the browser's site settings.")}</small>}
             </div>
           )}
           {user.isAuthenticated && (
             <div>
               <button className="btn" onClick={() => void logOut()}>
-                Log out
+                {t('Log out')}
               </button>
             </div>
           )}
@@ -138,7 +142,7 @@ export function UserMenu() {
             <span className="grow">Tutti {serverInfo.version}</span>
             {serverInfo.hasConsoleRoutes && (
               <a className="link" href={docsUrl} target="_blank" rel="noopener">
-                Documentation
+                {t('Documentation')}
               </a>
             )}
           </p>

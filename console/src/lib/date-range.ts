@@ -1,4 +1,5 @@
 import { serverNow } from './clock'
+import { t } from './i18n'
 import { parseLocalTime, startOfDay } from './time-zone'
 
 // DateRange is a half-open interval in Unix milliseconds. A missing bound is unlimited.
@@ -17,7 +18,9 @@ function parseDate(text: string): [number, number] {
   const start = new Date(date + (time ?? 'T00:00'))
   // Date turns 30 February into a day in March, so the date is compared with its normalized form.
   if (!date || Number.isNaN(+start) || !new Date(date).toISOString().startsWith(date)) {
-    throw new Error(`Expected today, yesterday, a date such as 2026-01-31 or a range FROM..TO, found "${text}".`)
+    throw new Error(
+      t('Expected today, yesterday, a date such as 2026-01-31 or a range FROM..TO, found "{text}".', { text }),
+    )
   }
   const instant = /[Z+-]/.test(time ?? '') ? +start : parseLocalTime(text)
   return time ? [instant, instant] : day(instant)
@@ -29,7 +32,7 @@ export function parseDateRange(text: string): DateRange {
   const from = first ? parseDate(first)[0] : undefined
   const to = last ? parseDate(last)[1] : undefined
   if (extra.length || (!first && !last) || (from ?? -Infinity) >= (to ?? Infinity)) {
-    throw new Error(`Expected a range FROM..TO that starts before it ends, found "${text}".`)
+    throw new Error(t('Expected a range FROM..TO that starts before it ends, found "{text}".', { text }))
   }
   return { from, to }
 }

@@ -1,10 +1,11 @@
 import { serverNow } from './clock'
+import { language, locale, t } from './i18n'
 import { timeZone } from './time-zone'
 
 // This file formats numbers, times and API constants for display.
 
 // formatCount adds thousands separators.
-export const formatCount = (n: number) => n.toLocaleString('en')
+export const formatCount = (n: number) => n.toLocaleString(language)
 // plural formats a count with its noun, such as "2 tasks".
 export const plural = (n: number, one: string, many = one + 's') => `${formatCount(n)} ${n === 1 ? one : many}`
 
@@ -47,12 +48,12 @@ export const formatRoughDuration = (ms: number) =>
 
 type DateInput = string | number | Date
 
-// dateFormatter returns a function that formats dates in the browser's locale and the selected time zone.
+// dateFormatter returns a function that formats dates in the selected language and time zone.
 export function dateFormatter(options: Intl.DateTimeFormatOptions) {
   const byZone: Record<string, Intl.DateTimeFormat> = {}
   return (date: DateInput) => {
     const zone = timeZone.get()
-    byZone[zone] ??= new Intl.DateTimeFormat(undefined, { ...options, timeZone: zone })
+    byZone[zone] ??= new Intl.DateTimeFormat(locale, { ...options, timeZone: zone })
     return byZone[zone].format(new Date(date))
   }
 }
@@ -75,11 +76,21 @@ export function formatDateTime(date: DateInput, now: DateInput = serverNow()): s
   return `${formatYear(date) === formatYear(now) ? formatDay(date) : formatDate(date)}, ${formatTime(date)}`
 }
 
-// formatDueDate formats a date relative to now, such as "due 5 min ago", "today 14:00" or "Friday".
+const relativeTime = new Intl.RelativeTimeFormat(locale)
+
+// formatAgo formats an age in its largest unit, such as "3 days ago".
+function formatAgo(ms: number) {
+  const minutes = Math.ceil(ms / 60_000)
+  if (minutes < 60) return relativeTime.format(-minutes, 'minute')
+  const hours = Math.floor(minutes / 60)
+  return hours < 24 ? relativeTime.format(-hours, 'hour') : relativeTime.format(-Math.floor(hours / 24), 'day')
+}
+
+// formatDueDate formats a date relative to now, such as "due 5 minutes ago", "today 14:00" or "Friday".
 export function formatDueDate(date: DateInput, now: DateInput = serverNow()): string {
   const ahead = +new Date(date) - +new Date(now)
-  if (ahead < 0) return `due ${formatRoughDuration(-ahead)} ago`
-  if (formatDate(date) === formatDate(now)) return `today ${formatTime(date)}`
+  if (ahead < 0) return t('due {ago}', { ago: formatAgo(-ahead) })
+  if (formatDate(date) === formatDate(now)) return t('today {time}', { time: formatTime(date) })
   return ahead < 6 * 86_400_000 ? formatWeekday(date) : formatDay(date)
 }
 

@@ -1,4 +1,5 @@
 import { useLocation, useSearch } from 'wouter'
+import { t } from './i18n'
 import { notify } from './toasts'
 
 // maxQueryLength keeps URLs well below the 8 kB that proxies commonly accept.
@@ -19,7 +20,7 @@ export function useUrlState(): [URLSearchParams, (change: UrlChange) => boolean]
     }
     const query = params.toString().replaceAll('%3A', ':').replaceAll('%2C', ',')
     if (query.length > Math.max(maxQueryLength, location.search.length)) {
-      notify('The filter was not applied because it is too long. Use shorter or fewer conditions.', 'error')
+      notify(t('The filter was not applied because it is too long. Use shorter or fewer conditions.'), 'error')
       return false
     }
     navigate(pathname + (query && '?' + query), { replace: true })

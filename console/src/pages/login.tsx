@@ -1,6 +1,8 @@
 import { useState } from 'react'
 import { logIn } from '../api/session'
+import { LanguageSelect } from '../components/language-select'
 import { Logo } from '../components/top-bar'
+import { t } from '../lib/i18n'
 
 export function Login() {
   const [errorText, setErrorText] = useState('')
@@ -27,13 +29,13 @@ export function Login() {
             void submit(e.currentTarget)
           }}
         >
-          <h1>Log in</h1>
+          <h1>{t('Log in')}</h1>
           <label className="field">
-            <span>Username</span>
+            <span>{t('Username')}</span>
             <input className="input" name="username" autoComplete="username" required autoFocus />
           </label>
           <label className="field">
-            <span>Password</span>
+            <span>{t('Password')}</span>
             <input className="input" name="password" type="password" autoComplete="current-password" required />
           </label>
           {errorText && (
@@ -43,9 +45,10 @@ export function Login() {
           )}
           <div>
             <button className="btn primary" type="submit" disabled={busy}>
-              Log in
+              {t('Log in')}
             </button>
           </div>
+          <LanguageSelect />
         </form>
       </main>
       <footer className="timeline">

@@ -1,6 +1,7 @@
 import { serverNow } from '../../lib/clock'
+import { t } from '../../lib/i18n'
 import '@bpmn-io/form-js-viewer/dist/assets/form-js.css'
-import { type Ref, useEffect, useImperativeHandle, useRef, useState } from 'react'
+import { type CSSProperties, type Ref, useEffect, useImperativeHandle, useRef, useState } from 'react'
 import { type Variable, valuesByName } from '../../api/variables'
 import { parseJson } from '../../lib/json'
 import { changedInputs } from './edits'
@@ -21,6 +22,9 @@ interface FormProps {
   readOnly: boolean
   onDraftSaved: (time: number) => void
 }
+
+// fixedLabels translates, through tasks.css, the labels that form-js does not pass to its translate service.
+const fixedLabels = { '--select-label': `"${t('Select')}"`, '--browse-label': `"${t('Browse')}"` } as CSSProperties
 
 // Form displays a deployed form. Edited fields are saved in this browser until the form is submitted.
 export function Form({ ref, draftId, schema, variables, loadVariables, readOnly, onDraftSaved }: FormProps) {
@@ -57,26 +61,29 @@ export function Form({ ref, draftId, schema, variables, loadVariables, readOnly,
       if (!stale.length) return result
       setShown(current) // reruns expressions, conditions and validation
       throw new Error(
-        `The task was not completed because variables changed: ${stale.join(', ')}. ` +
-          'Review the updated form, select any files again, and complete the task.',
+        t('The task was not completed because variables changed: {names}.', { names: stale.join(', ') }) +
+          ' ' +
+          t('Review the updated form, select any files again, and complete the task.'),
       )
     },
     discardDraft: () => session.current?.discardDraft(),
   }))
   return (
     <>
-      {failure && <p className="error-message">The form cannot be shown: {failure}</p>}
-      <div className="task-form" ref={container} />
+      {failure && <p className="error-message">{t('The form cannot be shown: {failure}', { failure })}</p>}
+      <div className="task-form" ref={container} style={fixedLabels} />
       {droppedLists.length > 0 && (
         <p role="alert">
-          Your edits to {droppedLists.join(', ')} were discarded because the list changed on the server.
+          {t('Your edits to {names} were discarded because the list changed on the server.', {
+            names: droppedLists.join(', '),
+          })}
         </p>
       )}
       {!readOnly && changed.length > 0 && (
         <p role="status">
-          Variables changed since you opened this form: {changed.join(', ')}.{' '}
+          {t('Variables changed since you opened this form: {names}.', { names: changed.join(', ') })}{' '}
           <button className="link" onClick={() => setShown(variables)}>
-            Reload form
+            {t('Reload form')}
           </button>
         </p>
       )}

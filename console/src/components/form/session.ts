@@ -1,5 +1,6 @@
 import { Form as Viewer } from '@bpmn-io/form-js-viewer'
 import { documentUrl, uploadFormFiles } from '../../api/documents'
+import { t } from '../../lib/i18n'
 import { type JsonObject, parseJson } from '../../lib/json'
 import { cloneJson, FormEdits, getAt, isSameJson, type Path } from './edits'
 import { type Field, numberRestorer, toFormValue } from './numbers'
@@ -28,7 +29,7 @@ export class FormSession {
   ) {
     const documents = { documentEndpointBuilder: ['value', { buildUrl: documentUrl }] }
     // Number fields report changes while they render, so debouncing is minimal instead of off.
-    const options = { container, additionalModules: [documents], debounce: 1 }
+    const options = { container, additionalModules: [documents, { translate: ['value', t] }], debounce: 1 }
     this.viewer = new Viewer(options)
     this.edits = new FormEdits(variables, (draftKey && localStorage.getItem(draftKey)) || undefined)
   }
@@ -49,7 +50,7 @@ export class FormSession {
     this.container.querySelector<HTMLElement>(':focus')?.blur()
     await afterPaint()
     await afterPaint()
-    if (this.lifetime.signal.aborted) throw new Error('The form was closed before it was submitted.')
+    if (this.lifetime.signal.aborted) throw new Error(t('The form was closed before it was submitted.'))
     const { data, errors, files } = this.viewer.submit()
     if (Object.keys(errors).length) {
       this.container.querySelector<HTMLElement>('.fjs-has-errors :is(input, textarea, [tabindex])')?.focus()

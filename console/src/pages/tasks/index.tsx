@@ -1,148 +1,102 @@
-import { useIsFetching } from '@tanstack/react-query'
-import { useEffect, useRef, useState } from 'react'
-import { Link, useLocation } from 'wouter'
-import { type CurrentUser, useCurrentUser } from '../../api/current-user'
+import { useRef } from 'react'
+import { useLocation } from 'wouter'
+import { useCurrentUser } from '../../api/current-user'
 import { useApi } from '../../api/query'
-import { groupByDueDate, type Task, type TaskTab, taskFilter, useTaskInstances, useTasks } from '../../api/tasks'
+import { can, serverInfo } from '../../api/server-info'
+import { openJobTasks, type TaskView, viewFilter } from '../../api/task-filter'
+import { QueryStatus } from '../../components/query-status'
+import { SavedFilters } from '../../components/saved-filters'
 import { Timeline } from '../../components/timeline'
-import { UsernameForm } from '../../components/user-menu'
-import { serverNow } from '../../lib/clock'
-import { formatCount, formatDateTime, formatDueDate, formatFullDate } from '../../lib/format'
+import { formatTotal, type Total } from '../../lib/format'
+import { t } from '../../lib/i18n'
+import { useUrlState } from '../../lib/url-state'
 import { DueDateTimeline } from './due-date-timeline'
-import { TaskPanel } from './task-panel'
+import { TaskBrowser } from './task-browser'
+import { tasksUrl } from './tasks-url'
+import { Workloads } from './workloads'
 import './tasks.css'
 
-// Tasks shows the task list and the selected task.
-export default function Tasks({ params }: { params: { key?: string } }) {
+const viewLabels: Record<TaskView, string> = {
+  mine: t('Assigned to me'),
+  unassigned: t('Unassigned'),
+  open: t('All open'),
+  completed: t('Completed'),
+  jobs: t('Job-based'),
+}
+const layoutLabels = { list: t('List'), table: t('Table'), workload: t('Workload') }
+
+// Tasks shows the tasks of a view as a list next to the open task, as a table, or as workload counts.
+export default function Tasks({ params: { key: openId } }: { params: { key?: string } }) {
   const [, navigate] = useLocation()
+  const [params] = useUrlState()
   const user = useCurrentUser()
-  const [selectedTab, setTab] = useState<TaskTab>()
-  const mine = useTaskCount('mine', user)
-  const open = useTaskCount('open', user)
-  const tab = selectedTab ?? (mine ? 'mine' : 'open')
-  const [text, setText] = useState('')
-  const { data: results, isPlaceholderData, isStale } = useTasks(tab, user)
-  const tasks = tab === 'mine' && !user.name ? [] : (results?.items ?? [])
-  const instances = useTaskInstances(tasks)
-  const shown = tasks.filter((t) =>
-    `${t.name} ${t.elementId} ${t.processName} ${instances[t.processInstanceKey]?.businessId}`
-      .toLowerCase()
-      .includes(text.toLowerCase()),
-  )
-  const groups: [string, Task[]][] = tab === 'done' ? [['', shown]] : groupByDueDate(shown)
-  const key = params.key
-  const completed = useRef<string>(undefined) // the list may still contain this task
-  const all = groups.flatMap(([, list]) => list).filter((t) => tab === 'done' || t.userTaskKey !== completed.current)
-  const isLoading = useIsFetching({ predicate: (query) => query.state.data === undefined }) > 0
-  const first = isLoading || isPlaceholderData || isStale ? undefined : all[0]?.userTaskKey
-  // Only the URL selects the open task, so a change of the list never replaces it.
-  useEffect(() => {
-    const isUnselected = !key && /\/tasks\/?$/.test(location.pathname)
-    if (isUnselected && first && matchMedia('(min-width: 900px)').matches)
-      navigate(`/tasks/${first}`, { replace: true })
-  }, [key, first])
-  const next = () => {
-    completed.current = key
-    const i = all.findIndex((t) => t.userTaskKey === key)
-    const after = all[i + 1] ?? all[i - 1]
-    navigate(after ? `/tasks/${after.userTaskKey}` : '/tasks')
-  }
+  const { totals, defaultView } = useViewTotals(user.name)
+  const allViews = Object.keys(viewLabels) as TaskView[]
+  const view = allViews.find((v) => v === params.get('view')) ?? defaultView
+  const views = allViews.filter((v) => v === view || (v === 'jobs' ? totals.jobs?.totalItems : can('searchUserTasks')))
+  const hasWorkload = serverInfo.hasConsoleRoutes && view !== 'jobs'
+  const layouts = (['list', 'table', 'workload'] as const).filter((l) => l !== 'workload' || hasWorkload)
+  const layout = layouts.find((l) => !openId && l === params.get('layout')) ?? 'list'
+
+  // Jobs have other sort fields than user tasks.
+  const showView = (next: TaskView) =>
+    navigate(tasksUrl({ view: next, ...((next === 'jobs' || view === 'jobs') && { sort: undefined }) }, openId))
+  const showLayout = (next: string) =>
+    next !== layout && navigate(tasksUrl({ layout: next, view: next === 'workload' ? 'open' : view }))
   return (
     <>
-      <main className={params.key ? 'tasks one' : 'tasks'}>
-        <section className="task-list" aria-label="Tasks">
-          <div className="head">
-            <div className="segmented" role="group" aria-label="Task filter">
-              <button aria-pressed={tab === 'mine'} onClick={() => setTab('mine')}>
-                Assigned to me {mine > 0 && formatCount(mine)}
+      <main className={`tasks as-${layout} ${openId ? 'one' : ''}`}>
+        <div className="head">
+          <h1>{t('Tasks')}</h1>
+          <div className="segmented views" role="group" aria-label={t('Task filter')}>
+            {views.map((v) => (
+              <button key={v} aria-pressed={v === view} onClick={() => showView(v)}>
+                {viewLabels[v]}{' '}
+                {v !== 'completed' && <span className="total">{totals[v] && formatTotal(totals[v])}</span>}
               </button>
-              <button aria-pressed={tab === 'open'} onClick={() => setTab('open')}>
-                Unassigned {open > 0 && formatCount(open)}
-              </button>
-              <button aria-pressed={tab === 'done'} onClick={() => setTab('done')}>
-                Completed
-              </button>
-            </div>
-          </div>
-          <div className="filter" role="search">
-            <input
-              className="grow"
-              aria-label="Filter tasks"
-              data-key="/"
-              placeholder="Filter by name, process or business ID"
-              value={text}
-              onInput={(e) => setText(e.currentTarget.value)}
-            />
-            <kbd>/</kbd>
-          </div>
-          <div className="groups">
-            {groups.map(([name, list]) => (
-              <div key={name}>
-                {name && <h2>{name}</h2>}
-                <ul>
-                  {list.map((t) => (
-                    <li key={t.userTaskKey} aria-current={t.userTaskKey === key} data-row>
-                      <Link href={`/tasks/${t.userTaskKey}`}>
-                        <span className="flex-row">
-                          <b className="grow truncate">{t.name || t.elementId}</b>
-                          <TaskDate task={t} />
-                        </span>
-                        <span className="flex-row soft-line">
-                          <span className="grow truncate">
-                            {t.processName || t.processDefinitionId} {instances[t.processInstanceKey]?.businessId}
-                          </span>
-                          {t.priority > 66 && <span className="pill wait">high</span>}
-                        </span>
-                      </Link>
-                    </li>
-                  ))}
-                </ul>
-              </div>
             ))}
-            {tab === 'mine' && !user.name && (
-              <div className="username-prompt">
-                <p>Enter your username to see the tasks assigned to you.</p>
-                <UsernameForm />
-              </div>
-            )}
-            {results && !shown.length && (tab !== 'mine' || user.name) && (
-              <p className="empty">
-                <b>{text ? 'No matching tasks.' : tab === 'done' ? 'No completed tasks.' : 'No open tasks.'}</b>
-              </p>
-            )}
           </div>
-        </section>
-        {key ? (
-          <TaskPanel key={key} task={key} user={user} onDone={next} />
+          <SavedFilters address={tasksUrl({ view })} />
+          <div className="segmented" role="group" aria-label={t('Layout')}>
+            {layouts.map((l) => (
+              <button key={l} aria-pressed={l === layout} onClick={() => showLayout(l)}>
+                {layoutLabels[l]}
+              </button>
+            ))}
+          </div>
+        </div>
+        {!view ? (
+          <QueryStatus query={{}} subject="tasks" />
+        ) : layout === 'workload' ? (
+          <Workloads view={view} username={user.name} />
         ) : (
-          <section className="task-panel">
-            <p className="empty">{results && !all.length && <b>No task selected.</b>}</p>
-          </section>
+          <TaskBrowser view={view} isTable={layout === 'table'} openId={openId} username={user.name} />
         )}
       </main>
       <Timeline>
-        <DueDateTimeline user={user} />
+        <DueDateTimeline assignee={view === 'mine' ? user.name : ''} />
       </Timeline>
     </>
   )
 }
 
-const useTaskCount = (tab: TaskTab, user: CurrentUser) =>
-  useApi(
-    'searchUserTasks',
-    { body: { filter: taskFilter(tab, user), page: { limit: 1 } } },
-    { enabled: tab !== 'mine' || !!user.name },
-  ).data?.page.totalItems ?? 0
-
-// TaskDate shows a task's completion date or else its due date, highlighted if overdue.
-function TaskDate({ task }: { task: Task }) {
-  if (task.completionDate)
-    return <time title={formatFullDate(task.completionDate)}>{formatDateTime(task.completionDate)}</time>
-  if (!task.dueDate) return null
-  const late = Date.parse(task.dueDate) < serverNow()
-  return (
-    <time className={late ? 'error' : ''} title={formatFullDate(task.dueDate)}>
-      {formatDueDate(task.dueDate).replace(/^(due|today) /, '')}
-    </time>
-  )
+// useViewTotals counts the tasks of each view. The default view is the first with tasks when the page was opened.
+function useViewTotals(username: string) {
+  const page = { limit: 1 }
+  const useCount = (view: TaskView, enabled = true) =>
+    useApi('searchUserTasks', { body: { filter: viewFilter(view, username), page } }, { enabled })
+  const hasJobs = can('searchJobs') && serverInfo.hasConsoleRoutes
+  const queries = Object.entries({
+    mine: useCount('mine', !!username),
+    unassigned: useCount('unassigned'),
+    open: useCount('open'),
+    jobs: useApi('searchJobs', { body: { filter: openJobTasks, page } }, { enabled: hasJobs }),
+  })
+  const totals: Partial<Record<TaskView, Total>> = Object.fromEntries(queries.map(([v, q]) => [v, q.data?.page]))
+  const defaultView = useRef<TaskView>(undefined)
+  if (!queries.some(([, query]) => query.isLoading)) {
+    const withTasks = (Object.keys(totals) as TaskView[]).find((v) => totals[v]?.totalItems)
+    defaultView.current ??= withTasks ?? (can('searchUserTasks') ? 'unassigned' : 'jobs')
+  }
+  return { totals, defaultView: defaultView.current }
 }

@@ -1,16 +1,42 @@
 import { type Ref, useImperativeHandle, useState } from 'react'
 import { documentUrl, findDocuments } from '../../api/documents'
-import { formatCellValue } from '../../api/instances'
 import { can } from '../../api/server-info'
 import { type Variable, valuesByName } from '../../api/variables'
 import type { FormHandle } from '../../components/form'
 import { capitalize, formatBytes } from '../../lib/format'
-import { parseVariables } from '../../lib/json'
+import { t } from '../../lib/i18n'
+import { isJsonObject, parseJson, parseVariables, toJson } from '../../lib/json'
 
 interface JsonFormProps {
   ref: Ref<FormHandle>
   variables: Variable[]
   readOnly: boolean
+}
+
+const formatScalar = (value: unknown) => (typeof value === 'string' ? value : toJson(value))
+
+// formatValue shows a JSON value on one line. Strings lose their quotes.
+export function formatValue(json: string) {
+  try {
+    return formatScalar(parseJson(json))
+  } catch {
+    return json.replace(/^"/, '') // truncated by the server
+  }
+}
+
+// Value shows every property of an object and every item of a list.
+function Value({ value }: { value: unknown }) {
+  const entries = Array.isArray(value) || isJsonObject(value) ? Object.entries(value) : []
+  if (!entries.length) return formatScalar(value)
+  return (
+    <ul>
+      {entries.map(([name, item], i) => (
+        <li key={name}>
+          <span className="muted">{Array.isArray(value) ? `${i + 1}.` : `${name}:`}</span> <Value value={item} />
+        </li>
+      ))}
+    </ul>
+  )
 }
 
 // JsonForm is used for tasks without a form. It lists the variables and accepts a result as JSON.
@@ -25,7 +51,7 @@ export function JsonForm({ ref, variables, readOnly }: JsonFormProps) {
           setParseError('')
           return parseVariables(text)
         } catch (failure) {
-          setParseError(`Invalid result: ${(failure as Error).message}`)
+          setParseError(t('Invalid result: {reason}', { reason: (failure as Error).message }))
         }
       },
       discardDraft: () => {},
@@ -37,16 +63,18 @@ export function JsonForm({ ref, variables, readOnly }: JsonFormProps) {
       {variables.length > 0 && (
         <dl>
           {variables.map((v) => (
-            <div key={v.variableKey}>
+            <div key={v.name}>
               <dt>{capitalize(v.name)}</dt>
-              <dd title={v.value}>{formatCellValue(v.value)}</dd>
+              <dd>
+                <Value value={parseJson(v.value)} />
+              </dd>
             </div>
           ))}
         </dl>
       )}
       {!readOnly && (
         <label className="field">
-          <span>Result, as JSON</span>
+          <span>{t('Result, as JSON')}</span>
           <textarea
             className="input mono"
             rows={5}
@@ -54,7 +82,7 @@ export function JsonForm({ ref, variables, readOnly }: JsonFormProps) {
             value={text}
             onInput={(e) => setText(e.currentTarget.value)}
           />
-          <small>This task has no form. Enter the variables to set, such as {'{"approved": true}'}.</small>
+          <small>{t('Enter the variables to set, such as {example}.', { example: '{"approved": true}' })}</small>
         </label>
       )}
       {parseError && <pre className="error-message">{parseError}</pre>}
@@ -70,7 +98,7 @@ export function Attachments({ variables }: { variables: Variable[] }) {
     <div className="attachments">
       {files.map((f) => (
         <a key={f.documentId} href={documentUrl(f)} download={f.metadata?.fileName}>
-          {f.metadata?.fileName ?? 'file'} {!!f.metadata?.size && <small>{formatBytes(f.metadata.size)}</small>}
+          {f.metadata?.fileName ?? t('file')} {!!f.metadata?.size && <small>{formatBytes(f.metadata.size)}</small>}
         </a>
       ))}
     </div>

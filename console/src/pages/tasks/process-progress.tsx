@@ -1,108 +1,95 @@
 import { lazy, Suspense, useState } from 'react'
-import type { CurrentUser } from '../../api/current-user'
-import { diagramMarkers, useElementInstances } from '../../api/instance-history'
+import { diagramMarkers, useElementInstancesQuery } from '../../api/instance-history'
 import type { Model } from '../../api/process-model'
-import type { Task } from '../../api/tasks'
+import { processName, type Task } from '../../api/tasks'
 import { Dialog } from '../../components/dialog'
-import { formatDateTime, formatFullDate, initials } from '../../lib/format'
+import { QueryStatus } from '../../components/query-status'
+import { formatDateTime, formatFullDate } from '../../lib/format'
+import { t } from '../../lib/i18n'
 
 const Diagram = lazy(() => import('../../components/diagram').then((m) => ({ default: m.Diagram })))
 
-// upcomingElements returns the names of up to four following elements, taking the first branch of each gateway.
-function upcomingElements(model: Model, from: string): string[] {
-  const results: string[] = []
-  const seen = new Set([from])
-  for (let id: string | undefined = from; id && results.length < 4; ) {
-    id = model.flows.find((f) => f.from === id && !seen.has(f.to))?.to
-    if (!id) break
+// upcomingSteps describes up to four elements after a task. It ends at the first split and names all its branches.
+function upcomingSteps(model: Model, from: string): string[] {
+  const steps: string[] = []
+  const seen = new Set<string>()
+  for (let id = from; !seen.has(id) && steps.length < 4; ) {
     seen.add(id)
-    if (model.names[id] && !/Gateway$/.test(model.types[id])) results.push(model.names[id])
+    const flows = model.flows.filter((flow) => flow.from === id)
+    if (flows.length > 1) {
+      const branches = flows.map((flow) => model.names[flow.to] || flow.name || flow.to).join(', ')
+      const isParallel = model.types[id] === 'parallelGateway'
+      steps.push(isParallel ? t('In parallel: {branches}', { branches }) : t('Possible next: {branches}', { branches }))
+    }
+    if (flows.length !== 1) break
+    id = flows[0].to
+    if (model.names[id] && !/Gateway$/.test(model.types[id])) steps.push(model.names[id])
   }
-  return results
+  return steps
 }
 
-// ProcessProgress lists the elements before and after a task, and its assignee and candidates.
-export function ProcessProgress({
-  task,
-  noun,
-  model,
-  user,
-}: {
-  task: Task
-  noun: string
-  model?: Model
-  user: CurrentUser
-}) {
+// ProcessProgress lists the elements before and after a task.
+export function ProcessProgress({ task, name, model }: { task: Task; name: string; model?: Model }) {
   const [showsDiagram, setShowsDiagram] = useState(false)
-  const elementInstances = useElementInstances(task.processInstanceKey)
-  const past = (elementInstances ?? []).filter(
-    (s) =>
-      s.endDate && s.elementName && !s.type.includes('GATEWAY') && s.elementInstanceKey !== task.elementInstanceKey,
+  const query = useElementInstancesQuery(task.processInstanceKey)
+  const elements = query.data?.items
+  const others = (elements ?? []).filter(
+    (e) => e.elementName && !e.type.includes('GATEWAY') && e.elementInstanceKey !== task.elementInstanceKey,
   )
-  const parallel = (elementInstances ?? []).filter(
-    (s) => !s.endDate && s.elementName && s.elementInstanceKey !== task.elementInstanceKey,
-  )
+  const isOpen = task.state !== 'COMPLETED' && task.state !== 'CANCELED'
+  const past = others.filter((e) => e.endDate && (!task.completionDate || e.endDate < task.completionDate))
+  const active = others.filter((e) => !e.endDate && isOpen && e.elementId !== task.elementId)
   return (
-    <aside className="process-progress" aria-label="Process progress">
-      <h2>Progress of this {noun}</h2>
+    <section aria-label={t('Process progress')}>
+      <h3>{t('Progress of this {noun}', { noun: model?.noun ?? 'instance' })}</h3>
+      <QueryStatus query={query} subject="the progress" compact />
       <ol className="path">
-        {past.slice(-7).map((s) => (
-          <li key={s.elementInstanceKey}>
-            <b>{s.elementName}</b>
-            <small title={formatFullDate(s.endDate!)}>{formatDateTime(s.endDate!)}</small>
+        {past.slice(-7).map((e) => (
+          <li key={e.elementInstanceKey}>
+            <b>{e.elementName}</b>
+            <small title={formatFullDate(e.endDate!)}>{formatDateTime(e.endDate!)}</small>
           </li>
         ))}
-        {parallel.map((s) => (
-          <li key={s.elementInstanceKey} className="parallel">
-            <b>{s.elementName}</b>
-            <small>active since {formatDateTime(s.startDate)}</small>
+        {active.map((e) => (
+          <li key={e.elementInstanceKey} className="parallel">
+            <b>{e.elementName}</b>
+            <small>{t('active since {time}', { time: formatDateTime(e.startDate) })}</small>
           </li>
         ))}
-        <li className={task.state === 'CREATED' ? 'now' : ''}>
-          <b>{task.name || task.elementId}</b>
-          <small title={formatFullDate(task.creationDate)}>created {formatDateTime(task.creationDate)}</small>
+        <li className={isOpen ? 'now' : ''}>
+          <b>{name}</b>
         </li>
-        {task.state === 'CREATED' &&
+        {isOpen &&
           model &&
-          upcomingElements(model, task.elementId).map((name) => (
-            <li key={name} className="next">
-              {name}
+          upcomingSteps(model, task.elementId).map((step, i) => (
+            <li key={i} className="next">
+              {step}
             </li>
           ))}
       </ol>
       {model && (
-        <button className="btn small" onClick={() => setShowsDiagram(true)}>
-          Show diagram
+        <button className="btn small" disabled={!elements} onClick={() => setShowsDiagram(true)}>
+          {t('Show diagram')}
         </button>
       )}
-      <div className="assignment">
-        {task.assignee && (
-          <div>
-            <span className="avatar">{initials(task.assignee)}</span>
-            <span>{task.assignee === user.name ? 'Assigned to me' : task.assignee}</span>
-          </div>
-        )}
-        {task.candidateGroups.length > 0 && <p>Candidate groups: {task.candidateGroups.join(', ')}</p>}
-        {task.candidateUsers.length > 0 && <p>Candidate users: {task.candidateUsers.join(', ')}</p>}
-      </div>
-      {showsDiagram && model && elementInstances && (
-        <Dialog wide title={task.processName || task.processDefinitionId} onClose={() => setShowsDiagram(false)}>
+      {showsDiagram && model && elements && (
+        <Dialog wide title={processName(task)} onClose={() => setShowsDiagram(false)}>
           <div className="canvas in-dialog">
             <Suspense>
               <Diagram
                 xml={model.xml}
-                label={task.processName || task.processDefinitionId}
-                markers={diagramMarkers(elementInstances, model, [], Infinity)}
+                label={processName(task)}
+                markers={diagramMarkers(elements, model, [], Infinity)}
               />
             </Suspense>
           </div>
           <div className="dialog-actions">
             <button className="btn" autoFocus onClick={() => setShowsDiagram(false)}>
-              Close
+              {t('Close')}
             </button>
           </div>
         </Dialog>
       )}
-    </aside>
+    </section>
   )
 }

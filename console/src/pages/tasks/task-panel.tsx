@@ -1,232 +1,169 @@
 import { useQuery } from '@tanstack/react-query'
-import { useEffect, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { Link } from 'wouter'
 import { ApiError, callApi } from '../../api/client'
-import { type CurrentUser, setLocalUsername } from '../../api/current-user'
 import { useModel } from '../../api/process-model'
-import { isClientError, refetchLiveQueries, useApi, useCommand } from '../../api/query'
-import { can } from '../../api/server-info'
-import { loadTaskVariables } from '../../api/variables'
-import { Dialog } from '../../components/dialog'
+import { processName, type Task, taskName, useTask, useTaskDefinition, useTaskDetails } from '../../api/tasks'
+import { loadScopeVariables, loadTaskVariables } from '../../api/variables'
 import { Form, type FormHandle } from '../../components/form'
-import { capitalize, formatDateTime, formatDueDate, formatFullDate, formatTime } from '../../lib/format'
+import { combineQueries, type QueryState, QueryStatus } from '../../components/query-status'
+import { formatDateTime, formatDueDate } from '../../lib/format'
+import { t } from '../../lib/i18n'
+import { usePageTitle } from '../../lib/page-title'
+import { Attributes } from './attributes'
+import { TaskHistory } from './history'
 import { Attachments, JsonForm } from './json-form'
 import { ProcessProgress } from './process-progress'
+import { TaskActions } from './task-actions'
+import { tasksUrl } from './tasks-url'
 
-// TaskPanel shows a user task with its form and actions.
-export function TaskPanel({ task: key, user, onDone }: { task: string; user: CurrentUser; onDone: () => void }) {
-  const { data: task, error } = useApi('getUserTask', { path: { userTaskKey: key } }, { discardPrevious: true })
-  const form = useApi(
-    'getUserTaskForm',
-    { path: { userTaskKey: key } },
-    { enabled: !!task?.formKey, immutable: true, discardPrevious: true },
+interface TaskPanelProps {
+  username: string
+  onDone: () => void
+}
+
+const BackLink = () => (
+  <Link className="to-list" href={tasksUrl()}>
+    {t('All tasks')}
+  </Link>
+)
+
+// TaskPanel shows a task with its form and actions. A failed refresh keeps the form and its input.
+export function TaskPanel({ id, ...props }: TaskPanelProps & { id: string }) {
+  const query = useTask(id)
+  if (query.data) return <LoadedTask task={query.data} query={query} {...props} />
+  const isMissing = query.error instanceof ApiError && [400, 404].includes(query.error.status)
+  return (
+    <div className="task-panel">
+      <div className="task-body">
+        <BackLink />
+        <QueryStatus
+          query={isMissing ? { data: null } : query}
+          subject="this task"
+          empty={<b>{t('Task not found.')}</b>}
+        />
+      </div>
+    </div>
   )
-  const { data: variables } = useQuery({
+}
+
+// lockReason explains why a task cannot be changed. It returns undefined if it can.
+function lockReason(task: Task, isSuspended?: boolean) {
+  if (task.state === 'COMPLETED') return t('Completed: {time}', { time: formatDateTime(task.completionDate!) })
+  if (task.state === 'CANCELED') return t('This task was canceled.')
+  if (isSuspended)
+    return t('The process instance is suspended. You can work on this task after an operator resumes it.')
+  if (task.state !== 'CREATED') return t('A task listener is processing a change to this task.')
+}
+
+function LoadedTask({ task, query, username, onDone }: TaskPanelProps & { task: Task; query: QueryState }) {
+  const key = task.userTaskKey
+  const detailsQuery = useTaskDetails([task])
+  const details = detailsQuery.data?.[key]
+  const definition = useTaskDefinition(task)
+  const { schema, documentation, externalForm, scopeKeys = [] } = definition.data ?? {}
+  async function loadVariables(signal?: AbortSignal) {
+    if (!task.isJob) return loadTaskVariables(key, signal)
+    const values = await loadScopeVariables(task.processInstanceKey, [...scopeKeys].reverse())
+    return [...values].map(([name, value]) => ({ name, value }))
+  }
+  const variables = useQuery({
     queryKey: ['live', 'taskVariables', key],
-    queryFn: ({ signal }) => loadTaskVariables(key, signal),
+    queryFn: ({ signal }) => loadVariables(signal),
+    enabled: !task.isJob || !!definition.data,
     gcTime: 0, // a reopened form must not start from cached values
   })
-  const instance = useApi(
-    'getProcessInstance',
-    { path: { processInstanceKey: task?.processInstanceKey ?? '' } },
-    { enabled: !!task, discardPrevious: true },
-  ).data
-  const model = useModel(task?.processDefinitionKey, task?.processDefinitionId)
-  const handle = useRef<FormHandle>(null)
-  const [errorText, setErrorText] = useState('')
-  const [isReassigning, setReassigning] = useState(false)
+  const status = combineQueries(query, detailsQuery, definition, variables)
+  const model = useModel(details?.canReadModel ? task.processDefinitionKey : undefined, task.processDefinitionId)
+  const form = useRef<FormHandle>(null)
   const [draftSavedAt, setDraftSavedAt] = useState<number>()
+  const name = taskName(task, details)
+  usePageTitle(name)
 
-  const assign = (assignee: string, allowOverride = true) =>
-    callApi('assignUserTask', { path: { userTaskKey: key }, body: { assignee, allowOverride } })
-  const ensureUsername = () => {
-    if (!user.name) setLocalUsername('me')
-    return user.name || 'me'
-  }
-  const claim = useCommand(() =>
-    assign(ensureUsername(), false).catch(async (failure) => {
-      // Shows the current assignee.
-      if (failure instanceof ApiError && failure.status === 409) await refetchLiveQueries()
-      throw failure
-    }),
-  )
-  const unassign = useCommand(() => callApi('unassignUserTask', { path: { userTaskKey: key } }), 'Task unassigned.')
-  const complete = useCommand(async () => {
-    setErrorText('')
-    const input = handle.current
-    try {
-      const result = await input?.submit()
-      if (!result) return
-      await callApi('completeUserTask', { path: { userTaskKey: key }, body: { variables: result } })
-    } catch (failure) {
-      return setErrorText((failure as Error).message)
-    }
+  async function complete() {
+    const input = form.current
+    const body = { variables: await input?.submit() }
+    if (!body.variables) return
+    if (task.isJob) await callApi('completeJob', { path: { jobKey: key }, body })
+    else await callApi('completeUserTask', { path: { userTaskKey: key }, body })
     input?.discardDraft()
-    if (handle.current) onDone() // otherwise the user has already opened another page or task
-  })
+    if (form.current) onDone() // otherwise the user has already opened another page or task
+  }
 
-  const isCompletable = useRef(false)
-  isCompletable.current = task?.state === 'CREATED' && !!task.assignee && can('completeUserTask') && !complete.isPending
-  useEffect(() => {
-    const press = (e: KeyboardEvent) => {
-      if (!(e.ctrlKey || e.metaKey) || e.key !== 'Enter' || document.querySelector('dialog[open]')) return
-      e.preventDefault()
-      e.stopPropagation()
-      if (isCompletable.current && !e.repeat) complete.mutate()
-    }
-    window.addEventListener('keydown', press, true) // captures the event before form fields handle it
-    return () => window.removeEventListener('keydown', press, true)
-  }, [key])
-
-  if (isClientError(error, task))
-    return (
-      <section className="task-panel">
-        <p className="empty">
-          <b>Task not found.</b>
-          {error.message}
-        </p>
-      </section>
-    )
-  if (!task) return <section className="task-panel" />
-  const noun = model?.noun ?? 'instance'
-  const open = task.state === 'CREATED'
-  const isAssigned = open && !!task.assignee
-  const isLoaded = !!variables && (!task.formKey || form.data !== undefined || !!form.error)
-  const canReassign = can('assignUserTask', 'unassignUserTask') // the permission to claim is not enough
+  const lock = lockReason(task, details?.isSuspended)
+  const hasEnded = task.state === 'COMPLETED' || task.state === 'CANCELED'
+  const canComplete = !!details?.canComplete && (task.isJob || !!task.assignee)
+  const readOnly = !canComplete || !!lock
+  const instance = task.businessId || task.processInstanceKey
   return (
-    <>
-      <section className="task-panel" aria-label={task.name || task.elementId}>
-        <div className="scroll">
+    <section className="task-panel" aria-label={name}>
+      <div className="scroll">
+        <div className="task-body" tabIndex={0} role="group" aria-label={t('Form')}>
           <header>
-            <Link className="to-list" href="/tasks">
-              All tasks
-            </Link>
-            <h1>{task.name || task.elementId}</h1>
+            <BackLink />
+            <h2>{name}</h2>
             <p>
-              {capitalize(noun)}{' '}
-              <Link href={`/instances/${task.processInstanceKey}`}>
-                {instance?.businessId || task.processInstanceKey}
-              </Link>
-              .{' '}
-              {task.dueDate && open && (
-                <span title={formatFullDate(task.dueDate)}>
-                  Due{' '}
-                  {formatDueDate(task.dueDate)
-                    .replace(/^due /, '')
-                    .replace(/^today/, 'today at')}
-                  .
-                </span>
+              {processName(task, details)}{' '}
+              {details?.canReadInstance ? (
+                <Link href={`/instances/${task.processInstanceKey}`}>{instance}</Link>
+              ) : (
+                instance
               )}
-              {task.completionDate &&
-                `Completed ${formatDateTime(task.completionDate)}${task.assignee ? ` by ${task.assignee}` : ''}.`}
+              {task.dueDate && !hasEnded && ` · ${formatDueDate(task.dueDate)}`}
             </p>
           </header>
-          {variables && <Attachments variables={variables} />}
-          {isLoaded &&
-            (form.data ? (
+          {lock && (
+            <p className="task-notice" role="status">
+              {lock}
+            </p>
+          )}
+          <QueryStatus query={status} subject="this task" />
+          {documentation && <p className="task-documentation">{documentation}</p>}
+          {externalForm && <ExternalForm reference={externalForm} />}
+          {variables.data && <Attachments variables={variables.data} />}
+          {!!status.data &&
+            (schema ? (
               <Form
-                ref={handle}
+                ref={form}
                 draftId={task.completionDate ? undefined : key}
-                schema={form.data.schema}
-                readOnly={!isAssigned}
-                variables={variables}
-                loadVariables={() => loadTaskVariables(key)}
+                schema={schema}
+                readOnly={readOnly}
+                variables={variables.data!}
+                loadVariables={loadVariables}
                 onDraftSaved={setDraftSavedAt}
               />
             ) : (
-              <JsonForm ref={handle} variables={variables} readOnly={!isAssigned} />
+              <JsonForm ref={form} variables={variables.data!} readOnly={readOnly} />
             ))}
-          {errorText && <pre className="error-message">{errorText}</pre>}
         </div>
-        {open && (
-          <div className="end">
-            {isAssigned ? (
-              <>
-                {can('completeUserTask') && (
-                  // The second click of a double click would complete the next task.
-                  <button
-                    className="btn primary"
-                    disabled={!isLoaded || complete.isPending}
-                    onClick={(e) => e.detail < 2 && complete.mutate()}
-                  >
-                    Complete <kbd>Ctrl ↵</kbd>
-                  </button>
-                )}
-                {can('unassignUserTask') && (
-                  <button className="btn" disabled={unassign.isPending} onClick={() => unassign.mutate()}>
-                    Unassign
-                  </button>
-                )}
-                {canReassign && (
-                  <button className="btn plain" onClick={() => setReassigning(true)}>
-                    Reassign
-                  </button>
-                )}
-              </>
-            ) : (
-              can('assignUserTask') && (
-                <button className="btn primary" autoFocus disabled={claim.isPending} onClick={() => claim.mutate()}>
-                  Assign to me
-                </button>
-              )
-            )}
-            <span className="faint">
-              {isAssigned
-                ? draftSavedAt
-                  ? `Draft saved at ${formatTime(draftSavedAt)}`
-                  : task.assignee !== user.name && `Assigned to ${task.assignee}`
-                : 'Unassigned'}
-            </span>
-          </div>
-        )}
-      </section>
-      <ProcessProgress task={task} noun={noun} model={model} user={user} />
-      {isReassigning && (
-        <ReassignDialog name={task.name || task.elementId} assign={assign} onClose={() => setReassigning(false)} />
-      )}
-    </>
+        <div className="task-context" tabIndex={0} role="group" aria-label={t('About this task')}>
+          <Attributes task={task} />
+          <TaskHistory task={task} />
+          {details?.canReadInstance && <ProcessProgress task={task} name={name} model={model} />}
+        </div>
+      </div>
+      <TaskActions
+        task={task}
+        username={username}
+        permissions={hasEnded ? undefined : details}
+        isLocked={!!lock}
+        isFormLoaded={!!status.data}
+        draftSavedAt={draftSavedAt}
+        onComplete={canComplete && !hasEnded ? complete : undefined}
+      />
+    </section>
   )
 }
 
-function ReassignDialog({
-  name,
-  assign,
-  onClose,
-}: {
-  name: string
-  assign: (to: string) => Promise<unknown>
-  onClose: () => void
-}) {
-  const [to, setTo] = useState('')
-  const reassign = useCommand(
-    async () => {
-      await assign(to.trim())
-      onClose()
-    },
-    () => `Assigned to ${to}.`,
-  )
-  return (
-    <Dialog title={`Reassign ${name}`} onClose={onClose}>
-      <form
-        className="form"
-        onSubmit={(e) => {
-          e.preventDefault()
-          reassign.mutate()
-        }}
-      >
-        <label className="field">
-          <span>Assignee</span>
-          <input className="input" required autoFocus value={to} onInput={(e) => setTo(e.currentTarget.value)} />
-        </label>
-        <div className="dialog-actions">
-          <button className="btn primary" type="submit" disabled={reassign.isPending}>
-            Reassign
-          </button>
-          <button className="btn" type="button" onClick={onClose}>
-            Back
-          </button>
-        </div>
-      </form>
-    </Dialog>
-  )
-}
+const ExternalForm = ({ reference }: { reference: string }) => (
+  <p className="task-notice">
+    {t('External form')}:{' '}
+    {/^https?:\/\//i.test(reference) ? (
+      <a className="link" href={reference} target="_blank" rel="noopener noreferrer">
+        {reference}
+      </a>
+    ) : (
+      <span className="mono">{reference}</span>
+    )}
+  </p>
+)
