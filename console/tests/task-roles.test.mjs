@@ -80,8 +80,18 @@ async function type(name, text) {
   await input.blur()
 }
 
+const otherScreens = [
+  [390, 800, 'light'],
+  [1920, 1080, 'dark'],
+]
+
 // checkPage runs axe in both themes, on a laptop and on a phone. PICTURES=directory also saves screenshots.
 async function checkPage(name) {
+  for (const [width, height, colorScheme] of process.env.PICTURES ? otherScreens : []) {
+    await s.page.setViewportSize({ width, height })
+    await s.page.emulateMedia({ colorScheme })
+    await s.page.screenshot({ path: `${process.env.PICTURES}/${name}-${colorScheme}-${width}.png` })
+  }
   await s.page.evaluate(axe)
   for (const [width, height, colorScheme] of [
     [390, 800, 'dark'],
@@ -209,15 +219,18 @@ test('editing keeps the input after every error status, and the changes of a sec
     [500, 'The server failed'],
     [503, 'busy or unavailable'],
     [504, 'may still be applied'],
+    [401],
   ]) {
     s.allowStatus(status)
     await s.page.route(`**${path}`, (route) =>
       route.request().method() === 'PATCH' ? route.fulfill({ status, json: { detail: 'Why.' } }) : route.continue(),
     )
     await s.confirm('Save')
-    await see(new RegExp(`${message}.*Why.`))
+    await see(message ? new RegExp(`${message}.*Why.`) : 'Password')
   }
   await s.page.unrouteAll({ behavior: 'wait' })
+  await s.page.reload()
+  await button('Remove cn=audit,dc=example').waitFor()
   await s.call('PATCH', path, { changeset: { priority: 10, candidateUsers: ['otto'] } })
   await s.confirm('Save')
   await see('Another user changed this task (Priority: 10)')

@@ -227,3 +227,23 @@ test('completes a task on a phone', async () => {
     'the page must not scroll horizontally',
   )
 })
+
+test('the progress names every branch of a gateway, and the form has German placeholders', async () => {
+  const branches = `<exclusiveGateway id="e"/><task id="a" name="Pay"/><task id="b" name="Refuse"/>
+    <sequenceFlow id="fa" sourceRef="e" targetRef="a"><conditionExpression>=ok</conditionExpression></sequenceFlow>
+    <sequenceFlow id="fb" sourceRef="e" targetRef="b"><conditionExpression>=not(ok)</conditionExpression></sequenceFlow>`
+  await s.deploy(
+    ['split.bpmn', taskSequence('split', ['Decide', 'decide']).replace('<endEvent id="e"/>', branches)],
+    form('decide', { type: 'select', key: 'a', label: 'A', values: [] }, { type: 'filepicker', key: 'b', label: 'B' }),
+  )
+  await s.post('/process-instances', { processDefinitionId: 'split' })
+  await s.page.setViewportSize({ width: 1920, height: 1080 })
+  await s.page.addInitScript(() => Object.defineProperty(navigator, 'languages', { value: ['de-AT'] }))
+  await s.open('/tasks?view=open&process=split')
+  await s.page.getByText('Mögliche nächste Schritte: Pay, Refuse').waitFor()
+  await s.page.getByText('Keine Dateien ausgewählt').waitFor()
+  const label = await s.page.locator('.fjs-select-placeholder').evaluate((e) => getComputedStyle(e, '::after').content)
+  assert.equal(label, '"Auswählen"')
+  await s.page.getByRole('button', { name: 'Zeitleiste einblenden' }).click()
+  await s.page.getByText('0 überfällig').waitFor()
+})

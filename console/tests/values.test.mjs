@@ -268,7 +268,7 @@ for (const reload of [false, true]) {
     await field('n').nth(1).fill('2222')
     await draftContains(':2222')
     await removeFirstRow()
-    await button('Add').click()
+    await button('Add new').click()
     await field('n').nth(2).fill('4444')
     await draftContains(':4444')
     if (reload) await s.page.reload()

@@ -1,9 +1,9 @@
-import { useRef, useState } from 'react'
-import { callApi } from '../../api/client'
+import { useEffect, useRef, useState } from 'react'
+import { ApiError, callApi } from '../../api/client'
 import { suggestAssignees, suggestCandidateGroups } from '../../api/task-assignees'
 import type { Task } from '../../api/tasks'
 import { t } from '../../lib/i18n'
-import { toJson } from '../../lib/json'
+import { parseJson, toJson } from '../../lib/json'
 import { parseLocalTime, timeZone, toLocalTime } from '../../lib/time-zone'
 import { notify } from '../../lib/toasts'
 import { type Attribute, attributeLabels, attributes, formatAttribute } from './attributes'
@@ -13,6 +13,10 @@ import { NameList, readNames } from './name-list'
 const dateAttributes = ['dueDate', 'followUpDate'] as const
 const toDateInput = (date: string | null) => (date ? toLocalTime(Date.parse(date)) : '')
 const isSame = (a: unknown, b: unknown) => toJson(a) === toJson(b)
+
+// The login page replaces the dialog if the session has expired, so the edits are stored until it opens again.
+const draftKey = (task: Task) => `draft-edit-${task.userTaskKey}`
+export const hasUnsavedEdits = (task: Task) => !!localStorage.getItem(draftKey(task))
 
 // readChanges returns only the attributes that the user edited. An empty string clears a date.
 function readChanges(data: FormData, initial: Task) {
@@ -33,6 +37,8 @@ function readChanges(data: FormData, initial: Task) {
 // EditDialog changes the priority, dates and candidates of a task. It warns before it overwrites another user's edit.
 export function EditDialog({ task, onClose }: { task: Task; onClose: () => void }) {
   const [initial] = useState(task) // live updates must not replace the input
+  const [shown] = useState<Task>(() => ({ ...task, ...parseJson(localStorage.getItem(draftKey(task)) ?? '{}') }))
+  useEffect(() => localStorage.removeItem(draftKey(task)), [])
   const acknowledged = useRef({ ...task })
   async function save(data: FormData) {
     const changeset = readChanges(data, initial)
@@ -53,18 +59,25 @@ export function EditDialog({ task, onClose }: { task: Task; onClose: () => void 
     await callApi('updateUserTask', { path, body: { changeset } })
     notify(t('Task updated.'))
   }
+  const submit = (data: FormData) =>
+    save(data).catch((failure) => {
+      if (failure instanceof ApiError && failure.status === 401) {
+        localStorage.setItem(draftKey(task), toJson(readChanges(data, initial)))
+      }
+      throw failure
+    })
   return (
-    <FormDialog title={t('Edit task')} action={t('Save')} onSubmit={save} onClose={onClose}>
+    <FormDialog title={t('Edit task')} action={t('Save')} onSubmit={submit} onClose={onClose}>
       <NameList
         label={attributeLabels.candidateGroups}
         name="candidateGroups"
-        initial={initial.candidateGroups}
+        initial={shown.candidateGroups}
         suggest={suggestCandidateGroups}
       />
       <NameList
         label={attributeLabels.candidateUsers}
         name="candidateUsers"
-        initial={initial.candidateUsers}
+        initial={shown.candidateUsers}
         suggest={suggestAssignees}
       />
       <div className="flex-row dates">
@@ -78,7 +91,7 @@ export function EditDialog({ task, onClose }: { task: Task; onClose: () => void 
               type="datetime-local"
               max="9999-12-30T23:59"
               name={name}
-              defaultValue={toDateInput(initial[name])}
+              defaultValue={toDateInput(shown[name])}
             />
           </label>
         ))}
@@ -92,7 +105,7 @@ export function EditDialog({ task, onClose }: { task: Task; onClose: () => void 
           required
           min={0}
           max={100}
-          defaultValue={initial.priority}
+          defaultValue={shown.priority}
         />
       </label>
     </FormDialog>

@@ -6,7 +6,7 @@ import { formatTime } from '../../lib/format'
 import { t } from '../../lib/i18n'
 import { notify } from '../../lib/toasts'
 import { AssignDialog } from './assign-dialog'
-import { EditDialog } from './edit-dialog'
+import { EditDialog, hasUnsavedEdits } from './edit-dialog'
 import { CommandFailure, useTaskCommand } from './task-command'
 
 interface TaskActionsProps {
@@ -24,7 +24,7 @@ export function TaskActions(props: TaskActionsProps) {
   const { task, username, permissions, draftSavedAt, onComplete } = props
   const { assignee } = task
   const command = useTaskCommand()
-  const [dialog, setDialog] = useState<'assign' | 'edit'>()
+  const [dialog, setDialog] = useState<'assign' | 'edit' | undefined>(hasUnsavedEdits(task) ? 'edit' : undefined)
   const disabled = props.isLocked || command.isPending
   const path = { userTaskKey: task.userTaskKey }
   const completeButton = useCompleteShortcut()

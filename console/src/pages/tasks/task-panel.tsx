@@ -7,7 +7,7 @@ import { processName, type Task, taskName, useTask, useTaskDefinition, useTaskDe
 import { loadScopeVariables, loadTaskVariables } from '../../api/variables'
 import { Form, type FormHandle } from '../../components/form'
 import { combineQueries, type QueryState, QueryStatus } from '../../components/query-status'
-import { formatDateTime, formatDueDate } from '../../lib/format'
+import { formatDateTime } from '../../lib/format'
 import { t } from '../../lib/i18n'
 import { usePageTitle } from '../../lib/page-title'
 import { Attributes } from './attributes'
@@ -109,7 +109,7 @@ function LoadedTask({ task, query, username, onDone }: TaskPanelProps & { task: 
               ) : (
                 instance
               )}
-              {task.dueDate && !hasEnded && ` · ${formatDueDate(task.dueDate)}`}
+              {task.dueDate && !hasEnded && ` · ${t('Due')}: ${formatDateTime(task.dueDate)}`}
             </p>
           </header>
           {lock && (
