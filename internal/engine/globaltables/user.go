@@ -73,7 +73,8 @@ func (c *CreateAdmin) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 		return nil, r
 	}
 	if tx.Globals.Directory().User(user.Username) != nil {
-		return nil, engine.Reject(engine.Forbidden, "The user '%s' already exists. Choose another username.", user.Username)
+		return nil, engine.Reject(engine.AlreadyExists,
+			"The user '%s' already exists. Choose another username.", user.Username)
 	}
 	member := identity.Ref{Type: identity.TypeUser, ID: user.Username}
 	return changeDirectory(tx, call, &user, identity.Change{Entry: &user}, identity.Change{

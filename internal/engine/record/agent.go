@@ -212,7 +212,7 @@ type AgentMessage struct {
 func (r *AgentMessage) Fields(c *codec.Codec) {
 	c.Strings(&r.Content)
 	c.Strings(&r.ToolCalls)
-	c.String(&r.Metrics)
 	c.Nested(r.Usage.Fields)
 	c.Nested(r.Configuration.Fields)
+	c.String(&r.Metrics)
 }

@@ -81,6 +81,7 @@ func TestExecutionListenerEventTypesAndHeaders(t *testing.T) {
 	s.expect(s.activateJob("work"), 200, `"customHeaders":{"a":"task","b":"task"}`)
 	s.changeInstance(instance, "cancellation")
 	job = s.activateJob("listen")
+	s.runScript(`POST /process-instances/` + instance + `/cancellation {} -> 409 INVALID_STATE`)
 	s.expect(job, 200, `"listenerEventType":"CANCEL"`, `"customHeaders":{"b":"listener"}`)
 	s.runScript("GET /process-instances/" + instance + ` -> 200 "state":"ACTIVE"`)
 	s.complete(job, `{}`)

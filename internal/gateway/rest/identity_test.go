@@ -151,3 +151,9 @@ var identityScripts = map[string]string{
 		GET /authorizations/987654321 -> 404 NOT_FOUND
 		DELETE /authorizations/987654321 -> 404 NOT_FOUND`,
 }
+
+func TestSetupDoesNotPromoteAnExistingUser(t *testing.T) {
+	open(t, cluster.Options{}, APIOptions{}).as("").runScript(`
+		POST /users {"username":"bo","password":"secret"} -> 201
+		POST /setup/user {"username":"bo","password":"other"} -> 409 already exists`)
+}
