@@ -89,7 +89,7 @@ const otherScreens = [
 async function checkPage(name) {
   for (const [width, height, colorScheme] of process.env.PICTURES ? otherScreens : []) {
     await s.page.setViewportSize({ width, height })
-    await s.page.emulateMedia({ colorScheme })
+    await s.page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     await s.page.screenshot({ path: `${process.env.PICTURES}/${name}-${colorScheme}-${width}.png` })
   }
   await s.page.evaluate(axe)
@@ -187,6 +187,11 @@ test('a team lead sees the workload and reassigns all tasks of a colleague, retr
 
 test('a team lead finds the last of more than 230 tasks and assigns it without claiming it', async () => {
   await openAs('lea', '/tasks?view=open&layout=table')
+  await s.page.waitForFunction(() => {
+    const rows = document.querySelector('.table-scroll')
+    rows?.scrollBy(0, 2000)
+    return rows?.textContent.includes('Call the bank')
+  })
   await field('Filter').fill('call THE')
   await field('Filter').press('Enter')
   await s.page.getByRole('link', { name: 'Call the bank' }).click()
