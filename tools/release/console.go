@@ -72,6 +72,7 @@ func readLockFile(dir string) (modules []Module, paths []string, err error) {
 		Packages map[string]struct {
 			Version, License string
 			Dev              bool
+			DevOptional      bool // a development tool that a library names as an optional peer
 		}
 	}
 	if err := json.Unmarshal(data, &lock); err != nil {
@@ -80,7 +81,7 @@ func readLockFile(dir string) (modules []Module, paths []string, err error) {
 	pathByURL := map[string]string{}
 	for path, p := range lock.Packages {
 		i := strings.LastIndex(path, "node_modules/")
-		if i < 0 || p.Dev {
+		if i < 0 || p.Dev || p.DevOptional {
 			continue
 		}
 		m := Module{Name: path[i+len("node_modules/"):], Version: p.Version}
