@@ -6,7 +6,7 @@ import { execFileSync, spawn } from 'node:child_process'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { after, afterEach, before } from 'node:test'
 import { chromium } from 'playwright-core'
-import { addConditionHelpers } from './conditions.mjs'
+import { addConditionHelpers, password } from './conditions.mjs'
 import { startProxy } from './proxy.mjs'
 
 const binary = process.env.BINARY ?? new URL('../../bin/tutti', import.meta.url).pathname
@@ -24,13 +24,16 @@ export function browser() {
   throw new Error('expected a Chromium on the PATH, found none: install the package chromium')
 }
 
+// These settings replace the empty cluster with the data of "tutti demo --history".
+export const withHistory = ['--history', '--password', password]
+export const withHistoryAndLogin = [...withHistory, '--login']
+
 // serve starts an empty cluster on a free port. waitForOutput returns the first capture group matched in its stdout.
 export async function serve(...settings) {
-  const server = spawn(
-    binary,
-    ['serve', '--data', 'memory', '--listen', '127.0.0.1:0', '--management', 'off', ...settings],
-    { stdio: ['ignore', 'pipe', 'pipe'] },
-  )
+  const command = settings.includes('--history') ? ['demo'] : ['serve', '--data', 'memory', '--management', 'off']
+  const server = spawn(binary, [...command, '--listen', '127.0.0.1:0', ...settings], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   let stdout = ''
   server.stdout.on('data', (text) => (stdout += text))
   const url = await new Promise((found, failed) => {
@@ -63,6 +66,7 @@ const logRequest = (method, url) =>
 export function setUpConsole(prepare = async () => {}, ...settings) {
   const s = { errors: [], allowedStatuses: [] }
   if (settings.includes('--admin')) s.credentials = settings[settings.indexOf('--admin') + 1]
+  if (settings.includes('--login')) s.credentials = `admin:${password}`
   addConditionHelpers(s)
   before(async () => {
     s.server = await serve(...settings)

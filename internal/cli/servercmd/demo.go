@@ -25,6 +25,9 @@ type demoFlags struct {
 	build         management.Build
 	address       string
 	timeout, pace time.Duration
+
+	history, login   bool
+	listen, password string
 }
 
 func demoCommand(build management.Build) *cobra.Command {
@@ -36,15 +39,33 @@ func demoCommand(build management.Build) *cobra.Command {
 progress. The demo also completes other instances' jobs of the same types, such as check-stock.
 
 It uses --address, CAMUNDA_REST_ADDRESS or http://127.0.0.1:8080. If no server runs at the
-default address, it starts a temporary one. See "tutti help environment" for credentials.`,
+default address, it starts a temporary one. See "tutti help environment" for credentials.
+
+With --history, the demo instead starts its own server in memory, fills it with 30 days of example
+data and keeps serving. It ignores configuration files and never connects to another server.`,
 		Example: `  tutti demo
-  tutti demo --address http://127.0.0.1:9090`,
+  tutti demo --address http://127.0.0.1:9090
+  tutti demo --history --login`,
 		Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return f.run(c.Context(), c.OutOrStdout()) },
+		RunE: func(c *cobra.Command, _ []string) error {
+			switch isSet := c.Flags().Changed; {
+			case f.history && (isSet("address") || isSet("timeout") || isSet("pace")):
+				return c.FlagErrorFunc()(c, errors.New("--history starts its own server: omit --address, --timeout and --pace"))
+			case f.history:
+				return f.serveHistory(c.Context(), c.OutOrStdout())
+			case isSet("listen") || isSet("login") || isSet("password"):
+				return c.FlagErrorFunc()(c, errors.New("--listen, --login and --password require --history"))
+			}
+			return f.run(c.Context(), c.OutOrStdout())
+		},
 	}
 	c.Flags().StringVar(&f.address, "address", "", clientcmd.AddressUsage)
 	c.Flags().DurationVar(&f.timeout, "timeout", 30*time.Second, "how long to wait for the instance to complete")
 	c.Flags().DurationVar(&f.pace, "pace", 500*time.Millisecond, "simulated duration of each job")
+	c.Flags().BoolVar(&f.history, "history", false, "serve 30 days of example data from memory")
+	c.Flags().StringVar(&f.listen, "listen", config.Default().Listen, "with --history: address to listen on")
+	c.Flags().BoolVar(&f.login, "login", false, "with --history: require authentication on a loopback address too")
+	c.Flags().StringVar(&f.password, "password", "", "with --history: password of the demo users (default: random)")
 	return c
 }
 
