@@ -40,7 +40,7 @@ export async function serve(...settings) {
     let log = ''
     server.stderr.on('data', (text) => {
       log += text
-      const address = /msg=Ready\. api=(\S+)/.exec(log)
+      const address = /msg=Ready\..* api=(\S+)/.exec(log)
       if (address) found(address[1])
     })
     server.on('exit', (code) => failed(new Error(`the server ended with ${code}:\n${log}`)))

@@ -64,7 +64,7 @@ function AgentHistory(path: { agentInstanceKey: string }) {
           title: capitalize(formatEnum(item.role)),
           note: (
             <>
-              {item.commitStatus !== 'COMMITTED' && <span className="pill wait">{formatEnum(item.commitStatus)}</span>}{' '}
+              {item.commitStatus !== 'COMMITTED' && `${formatEnum(item.commitStatus)}, `}
               iteration {item.loopIteration}, <Timestamp time={item.producedAt} />
             </>
           ),

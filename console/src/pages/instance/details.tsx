@@ -9,6 +9,7 @@ import { ExpressionDialog } from '../../components/expression-dialog'
 import { Tabs } from '../../components/tabs'
 import { formatCount, formatDateTime, formatDuration, formatEnum, formatFullDate } from '../../lib/format'
 import { AgentEntries } from './agents'
+import { ElementLink } from './element-link'
 import type { DetailScope } from './entry-list'
 import {
   AuditEntries,
@@ -92,7 +93,12 @@ export function Details({
                   : `since ${formatDateTime(elementInstance.startDate)}`}
               </span>
             )}
-            {elementInstance && <small className="mono key">{elementInstance.elementInstanceKey}</small>}
+            {elementInstance && (
+              <small className="key">
+                <span className="mono">{elementInstance.elementInstanceKey}</span>{' '}
+                <ElementLink element={elementInstance} />
+              </small>
+            )}
           </span>
           <button className="btn small plain" onClick={onDeselect}>
             Whole instance

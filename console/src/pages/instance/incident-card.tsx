@@ -91,7 +91,7 @@ export function IncidentCard({ incident, otherIncidentCount, noun, instance, onP
         {sameErrorCount > 1 &&
           `${sameErrorCount - 1} more ${sameErrorCount === 2 ? noun : noun + 's'} failed here with the same error. `}
         {lastCompleted?.endDate &&
-          `Another instance completed this element at ${formatDateTime(lastCompleted.endDate)}, so a retry may succeed. `}
+          `Another instance completed it at ${formatDateTime(lastCompleted.endDate)}, so a retry may succeed. `}
         {otherIncidentCount > 0 && `${capitalize(plural(otherIncidentCount, 'other incident'))} in this ${noun}.`}
       </p>
     </section>
