@@ -33,7 +33,7 @@ func Parse(name string, data []byte) (*Requirements, error) {
 	if err := b.Err(); err != nil {
 		return nil, err
 	}
-	model.Warnings = b.warnings.Sorted()
+	model.file, model.Warnings = name, b.warnings.Sorted()
 	return model, nil
 }
 

@@ -11,6 +11,7 @@ type Requirements struct {
 
 	Warnings []Problem // input entries that probably lack quotes
 
+	file      string
 	decisions []*Decision
 	byID      map[string]*Decision
 }

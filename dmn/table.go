@@ -30,6 +30,7 @@ type tableOutput struct {
 
 type rule struct {
 	id      string
+	line    int
 	cells   []*feel.Expression // one per input; nil matches everything
 	outputs []*feel.Expression
 }
@@ -130,7 +131,7 @@ var unquote = strings.NewReplacer(`"`, "", "'", "")
 
 // rule compiles a rule and also returns the source of its input entries for the index.
 func (b *builder) rule(n *node, t *table, at string) (rule, []string) {
-	r := rule{id: n.attr("id")}
+	r := rule{id: n.attr("id"), line: n.line}
 	var texts []string
 	for i, c := range n.childrenNamed("inputEntry") {
 		if i == len(t.inputs) {

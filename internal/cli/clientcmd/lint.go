@@ -2,6 +2,7 @@ package clientcmd
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -9,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,6 +54,8 @@ func (opts *lintOptions) lint(ctx context.Context, s *session, paths []string) e
 	switch {
 	case opts.explain != "":
 		return explainRule(s, opts.explain)
+	case opts.rules && s.json:
+		return s.printJSON(lint.Rules)
 	case opts.rules:
 		return printTable(s, lint.Rules, "RULE DESCRIPTION", func(r lint.Rule) []any { return []any{r.Name, r.Title} })
 	}
@@ -61,11 +65,18 @@ func (opts *lintOptions) lint(ctx context.Context, s *session, paths []string) e
 			return unknownRuleError(name)
 		}
 	}
-	files, err := validateAndParse(ctx, paths)
+	files, err := parseModels(paths)
 	if err != nil {
 		return err
 	}
-	found := append(lint.Find(files.models, opts.skip), lint.FindInDecisions(files.decisions, opts.skip)...)
+	found := files.errors
+	if len(found) == 0 {
+		if err := validateDeployment(ctx, paths); err != nil {
+			return err
+		}
+		found = slices.Concat(lint.Find(files.models, opts.skip), lint.FindInDecisions(files.decisions, opts.skip),
+			lint.FindMissingReferences(files.models, files.decisions, files.formIDs, opts.skip))
+	}
 	if s.json {
 		err = s.printJSON(append([]lint.Finding{}, found...))
 	}
@@ -75,6 +86,8 @@ func (opts *lintOptions) lint(ctx context.Context, s *session, paths []string) e
 		}
 	}
 	switch {
+	case len(files.errors) > 0:
+		return errors.Join(err, errors.New("validation failed"))
 	case len(found) > 0 && opts.strict:
 		return errors.Join(err, fmt.Errorf(`%s: see "tutti lint --explain %s"`,
 			countOf(len(found), "warning"), found[0].Rule))
@@ -91,21 +104,23 @@ func explainRule(s *session, name string) error {
 	if rule == nil {
 		return unknownRuleError(name)
 	}
-	return s.printOutcome(rule, "%s: %s.\n\n%s", rule.Name, rule.Title, rule.Why)
+	return s.printOutcome(rule, "%s: %s.\n\n%s", rule.Name, rule.Title, rule.Description)
 }
 
 func unknownRuleError(name string) error {
 	return usageErrorf(`unknown rule %q: see "tutti lint --rules"`, name)
 }
 
-// lintInput holds the parsed models that passed deployment validation.
+// lintInput holds the parsed models and the errors of the invalid ones.
 type lintInput struct {
 	fileCount int
 	models    []*bpmn.Definitions
 	decisions []*dmn.Requirements
+	formIDs   []string
+	errors    []lint.Finding
 }
 
-// parse adds a file if it is a BPMN or DMN model.
+// parse adds a file if it is a BPMN model, a DMN model or a form.
 func (r *lintInput) parse(file string) error {
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -118,6 +133,11 @@ func (r *lintInput) parse(file string) error {
 			return err
 		}
 		r.models = append(r.models, model)
+	case ".form":
+		var form struct{ ID string }
+		if json.Unmarshal(text, &form) == nil { // validateDeployment reports invalid forms
+			r.formIDs = append(r.formIDs, form.ID)
+		}
 	case ".dmn":
 		model, err := dmn.Parse(file, text)
 		if err != nil {
@@ -128,40 +148,45 @@ func (r *lintInput) parse(file string) error {
 	return nil
 }
 
-// validateAndParse validates the files by deploying them to a temporary cluster, then parses them for linting.
-func validateAndParse(ctx context.Context, paths []string) (files lintInput, err error) {
+// parseModels parses all models below paths and collects their errors.
+func parseModels(paths []string) (files lintInput, err error) {
+	for _, path := range paths {
+		found, err := findModels(path)
+		if err != nil {
+			return files, &usageError{err}
+		}
+		for _, file := range found {
+			files.fileCount++
+			var invalid *bpmn.InvalidError // also the error type of package dmn
+			if err := files.parse(file); errors.As(err, &invalid) {
+				files.errors = append(files.errors, lint.ErrorFindings(invalid)...)
+			} else if err != nil {
+				return files, err
+			}
+		}
+	}
+	return files, nil
+}
+
+// validateDeployment deploys the files to a temporary cluster, which finds invalid forms and conflicts between files.
+func validateDeployment(ctx context.Context, paths []string) error {
 	resources, err := findResources(paths)
 	if err != nil {
-		return files, err
+		return err
 	}
 	scratch, cleanup, err := startScratchCluster()
 	if err != nil {
-		return files, err
+		return err
 	}
 	defer cleanup()
 	_, err = scratch.CreateDeployment(ctx, client.CreateDeploymentRequest{Resources: resources})
 	var failure *client.APIError
 	if errors.As(err, &failure) && errors.Is(err, client.ErrInvalid) {
 		if _, problems, several := strings.Cut(failure.Problem.Detail, "\n"); several {
-			return files, &displayError{"validation failed:\n" + problems, err}
+			return &displayError{"validation failed:\n" + problems, err}
 		}
 	}
-	if err != nil {
-		return files, err
-	}
-	files.fileCount = len(resources)
-	for _, path := range paths {
-		found, err := findModels(path)
-		if err != nil {
-			return files, err
-		}
-		for _, file := range found {
-			if err := files.parse(file); err != nil {
-				return files, err
-			}
-		}
-	}
-	return files, nil
+	return err
 }
 
 // startScratchCluster starts an in-memory cluster and returns a client and a function that shuts both down.

@@ -15,11 +15,11 @@ import (
 
 // Rule is a lint check with its documentation.
 type Rule struct {
-	Name  string `json:"name"`
-	Title string `json:"title"` // one-line summary
-	Why   string `json:"why"`   // the consequence of a violation and how to fix it
+	Name        string `json:"name"`
+	Title       string `json:"title"`       // one-line summary
+	Description string `json:"description"` // the consequence of a violation and how to fix it
 
-	check func(*pass) // nil if a parser reports the findings
+	check func(*pass) // nil if the rule does not apply to a single process
 }
 
 // Finding is a rule violation at a location in a model.
@@ -33,6 +33,9 @@ type Finding struct {
 
 // String formats the finding as "file:line: element: message (rule)".
 func (f Finding) String() string {
+	if f.ElementID == "" {
+		return fmt.Sprintf("%s:%d: %s (%s)", f.File, f.Line, f.Message, f.Rule)
+	}
 	return fmt.Sprintf("%s:%d: %s: %s (%s)", f.File, f.Line, f.ElementID, f.Message, f.Rule)
 }
 
@@ -68,7 +71,7 @@ func Find(models []*bpmn.Definitions, skipped []string) (found []Finding) {
 		}
 	}
 	for _, m := range models {
-		found = append(found, findIgnoredExtensions(m, skipped)...)
+		found = append(found, toFindings(ignoredExtensionRule.Name, m.Warnings, skipped)...)
 		for _, p := range m.Processes {
 			for _, rule := range Rules {
 				if rule.check != nil && !slices.Contains(skipped, rule.Name) {

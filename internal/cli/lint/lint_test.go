@@ -85,7 +85,7 @@ func buildModel(text string) string {
 
 func TestEveryRuleIsExplained(t *testing.T) {
 	for _, rule := range lint.Rules {
-		if rule.Title == "" || rule.Why == "" || lint.RuleByName(rule.Name).Title != rule.Title {
+		if rule.Title == "" || rule.Description == "" || lint.RuleByName(rule.Name).Title != rule.Title {
 			t.Errorf("%s is not explained", rule.Name)
 		}
 	}

@@ -9,55 +9,55 @@ import (
 // Rules lists all rules, most important first.
 var Rules = []Rule{{
 	Name: "deadlock", Title: "A parallel gateway must not wait for a branch that was not taken",
-	Why: `An exclusive gateway takes only one outgoing sequence flow. A parallel gateway that joins two of
+	Description: `An exclusive gateway takes only one outgoing sequence flow. A parallel gateway that joins two of
 those branches waits forever: the instance never completes and no incident is created.
 
 Merge the branches with an exclusive gateway, or connect them directly to the next element.`,
 	check: checkDeadlock,
 }, {
 	Name: "fake-join", Title: "Parallel branches are joined by a gateway",
-	Why: `If parallel branches merge at a task, an event or an exclusive gateway, they are not
+	Description: `If parallel branches merge at a task, an event or an exclusive gateway, they are not
 synchronized. All following elements run once per branch, so an email may be sent twice.
 
 Join the branches with a parallel gateway. If this is intended, use --skip fake-join.`,
 	check: checkFakeJoin,
 }, {
 	Name: "default-flow", Title: "A conditional gateway has a default flow",
-	Why: `If no condition of an exclusive or inclusive gateway is true, the engine creates an incident.
+	Description: `If no condition of an exclusive or inclusive gateway is true, the engine creates an incident.
 This typically happens when a variable is missing or has an unexpected value.
 
 Mark one sequence flow as the default flow. Its condition is ignored.`,
 	check: checkDefaultFlow,
 }, {
 	Name: "overlapping-conditions", Title: "At most one condition of an exclusive gateway is true",
-	Why: `If several conditions are true, the order of the sequence flows in the file decides, and the diagram does
+	Description: `If several conditions are true, the order of the sequence flows in the file decides, and the diagram does
 not show that order. Tutti takes the last such flow, as Camunda 8 does, or the first with --gateway-document-order.
 
 Make the conditions exclude each other, for example "x > 10" and "x > 5 and x <= 10".`,
 	check: checkOverlappingConditions,
 }, {
 	Name: "uncaught-error", Title: "Every error thrown by an end event is caught",
-	Why: `An error propagates outward until a boundary event or an event sub-process catches its code. An
+	Description: `An error propagates outward until a boundary event or an event sub-process catches its code. An
 uncaught error creates an incident at the end event.
 
 Catch the error on an enclosing sub-process, or use a none end event. Ignore this warning if a
 calling process catches the error at its call activity.`,
 	check: checkUncaughtError,
-}, ignoredExtensionRule, unquotedWordRule, {
+}, ignoredExtensionRule, unquotedWordRule, overlappingRulesRule, {
 	Name: "no-disconnected", Title: "Every element can be reached",
-	Why: `No path leads from a start event to this element, so it never runs. Usually a sequence flow is
+	Description: `No path leads from a start event to this element, so it never runs. Usually a sequence flow is
 missing or connected to the wrong element.`,
 	check: checkDisconnected,
 }, {
 	Name: "missing-process", Title: "Every called process is in the linted files",
-	Why: `A call activity creates an incident if the called process is not deployed.
+	Description: `A call activity creates an incident if the called process is not deployed.
 
 Check the process ID, or use --skip missing-process if that process is deployed separately. This
 rule applies only when several processes are linted together.`,
 	check: checkMissingProcess,
-}, {
+}, missingDecisionRule, missingFormRule, {
 	Name: "zeebe-user-task", Title: "User tasks have <zeebe:userTask/>",
-	Why: `A user task without the <zeebe:userTask/> extension creates a job of type
+	Description: `A user task without the <zeebe:userTask/> extension creates a job of type
 io.camunda.zeebe:userTask. User task searches do not find it, and it cannot be assigned.
 
 Add <zeebe:userTask/> ("Camunda user task" in modelers), or use --skip zeebe-user-task if your
@@ -65,17 +65,17 @@ own worker handles these jobs.`,
 	check: checkZeebeUserTask,
 }, {
 	Name: "superfluous-gateway", Title: "A gateway splits or joins",
-	Why: `A gateway with one incoming and one outgoing sequence flow neither splits nor joins, which
+	Description: `A gateway with one incoming and one outgoing sequence flow neither splits nor joins, which
 misleads readers. Remove it.`,
 	check: checkSuperfluousGateway,
 }, {
 	Name: "no-implicit-end", Title: "A path ends with an end event",
-	Why: `A path may end without an end event, but the model then looks incomplete, and the history does
+	Description: `A path may end without an end event, but the model then looks incomplete, and the history does
 not show the outcome of the instance. Add an end event.`,
 	check: checkImplicitEnd,
 }, {
 	Name: "label-required", Title: "Activities and conditional gateways have names",
-	Why: `Names appear in the task list, in incidents and on instance pages. Without a name, users see
+	Description: `Names appear in the task list, in incidents and on instance pages. Without a name, users see
 only the element ID.`,
 	check: checkLabel,
 }}

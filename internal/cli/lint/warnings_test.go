@@ -43,3 +43,43 @@ func TestIgnoredExtension(t *testing.T) {
 		}
 	}
 }
+
+func TestOverlappingRules(t *testing.T) {
+	for _, c := range []struct {
+		policy, inputs, first, second string
+		want                          int
+	}{
+		{"UNIQUE", "a", "[1..5]", ">= 5", 1},
+		{"FIRST", "a", "[1..5]", ">= 5", 0},
+		{"UNIQUE", "a", "[1..5)", ">= 5", 0},
+		{"UNIQUE", "a", "> 1", "> 9", 1},
+		{"UNIQUE", "a", "3, 7", "(3..7)", 0},
+		{"UNIQUE", "a", "3, 6", "(3..7)", 1},
+		{"UNIQUE", "a", `"x", "y"`, `"y"`, 1},
+		{"UNIQUE", "a", `"1"`, `1`, 0},
+		{"UNIQUE", "a", `"x"`, `not("x")`, 0},
+		{"UNIQUE", "a", `> date("2026-01-01")`, `&lt; date("2026-01-02")`, 0},
+		{"UNIQUE", "a|b", "1|true", "1|false", 0},
+		{"UNIQUE", "a|b", "1|-", "-|2", 1},
+		{"UNIQUE", "a|a", "1|-", "-|2", 0},
+	} {
+		table := ""
+		for input := range strings.SplitSeq(c.inputs, "|") {
+			table += "<input><inputExpression><text>" + input + "</text></inputExpression></input>"
+		}
+		table += "<output/>"
+		for _, rule := range []string{c.first, c.second} {
+			table += "<rule><inputEntry><text>" + strings.ReplaceAll(rule, "|", "</text></inputEntry><inputEntry><text>") +
+				"</text></inputEntry><outputEntry><text>1</text></outputEntry></rule>"
+		}
+		model, err := dmn.Parse("d.dmn", []byte(`<definitions name="n"
+			xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/"><decision id="d" name="d">
+			<decisionTable hitPolicy="`+c.policy+`">`+table+`</decisionTable></decision></definitions>`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if found := lint.FindInDecisions([]*dmn.Requirements{model}, nil); len(found) != c.want {
+			t.Errorf("%+v: got %v", c, found)
+		}
+	}
+}
