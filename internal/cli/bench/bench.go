@@ -80,8 +80,8 @@ type Load struct {
 	Seconds     float64 `json:"seconds"`
 	Connections int     `json:"connections"`
 	Rate        float64 `json:"rate,omitempty"`
-	Refused     int64   `json:"refused"` // backpressure responses, which were retried
-	Failed      int64   `json:"failed"`  // other errors
+	Rejected    int64   `json:"rejected"` // backpressure responses, which were retried
+	Failed      int64   `json:"failed"`   // other errors
 	FirstError  string  `json:"firstError,omitempty"`
 
 	ServerCPU    *float64 `json:"serverCpuMsPerInstance,omitempty"`
@@ -99,7 +99,7 @@ type OneTask struct {
 	CompletedPerSecond float64 `json:"completedPerSecond"`
 	Create             Latency `json:"create"`
 	Complete           Latency `json:"jobCompletion"`
-	Left               int64   `json:"left"` // instances still incomplete after draining
+	Incomplete         int64   `json:"incomplete"` // instances still incomplete after draining
 }
 
 // StraightThrough is the result of the straight-through scenario.

@@ -171,11 +171,11 @@ func checkReport(t *testing.T, server *fakeServer, report *Report, refusing bool
 	if one.Completed == 0 || one.Created == 0 || many.One.Completed == 0 || many.Many.Completed == 0 {
 		t.Errorf("nothing was done: %+v %+v", one, many)
 	}
-	if one.Left != 0 || one.Failed != 0 || many.Many.Failed != 0 {
-		t.Errorf("left %d, failed %d %s", one.Left, one.Failed, one.FirstError)
+	if one.Incomplete != 0 || one.Failed != 0 || many.Many.Failed != 0 {
+		t.Errorf("left %d, failed %d %s", one.Incomplete, one.Failed, one.FirstError)
 	}
-	if refusing != (one.Refused > 0) {
-		t.Errorf("refused %d", one.Refused)
+	if refusing != (one.Rejected > 0) {
+		t.Errorf("refused %d", one.Rejected)
 	}
 	if counted := one.Created + many.One.Completed + many.Many.Completed; int(counted) > server.created ||
 		one.Completed > int64(server.completed) {

@@ -112,7 +112,7 @@ func (r *run) summarize(
 ) Load {
 	l := Load{
 		Seconds: round(r.Duration.Seconds(), 3), Connections: connections, Rate: rate,
-		Refused: w.refused.Load(), Failed: w.failed.Load(), FirstError: w.firstErr,
+		Rejected: w.refused.Load(), Failed: w.failed.Load(), FirstError: w.firstErr,
 	}
 	l.ServerCPU, l.GeneratorCPU, l.Written = usagePerInstance(instances)
 	return l

@@ -95,7 +95,7 @@ func (l *taskLoad) report(
 		Completed:        out.count,
 		CreatedPerSecond: round(float64(in.count)/seconds, 1), CompletedPerSecond: round(float64(out.count)/seconds, 1),
 		Create: in.latency.latency(), Complete: out.latency.latency(),
-		Left: l.created.Load() - l.done.Load(),
+		Incomplete: l.created.Load() - l.done.Load(),
 	}
 }
 

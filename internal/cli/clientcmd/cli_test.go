@@ -2,6 +2,7 @@ package clientcmd
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"net/http/httptest"
 	"os"
@@ -66,6 +67,8 @@ type testShell struct {
 	other    string // the address of a second cluster
 	profiles string // path of the profiles file
 	keys     []string
+
+	terminalInput string // if set, the streams are a terminal with this input
 }
 
 // Transcripts use these placeholders for the test servers' addresses.
@@ -82,7 +85,7 @@ func (p *testShell) environment(name string) (string, bool) {
 var (
 	keyPattern      = regexp.MustCompile(`\b2251\d{12}\b( {2,})?`)
 	keyReference    = regexp.MustCompile(`\$(\d+)`)
-	durationPattern = regexp.MustCompile(`(passed in |"took": )[\d.]+m?s?`)
+	durationPattern = regexp.MustCompile(`(passed in |"durationNanos": )[\d.]+m?s?`)
 	trailingSpaces  = regexp.MustCompile(` +\n`)
 )
 
@@ -102,12 +105,12 @@ func (p *testShell) run(t *testing.T, line string) string {
 	if p.cluster != nil {
 		now = p.cluster.Now
 	}
-	addTo(program, system{now, p.environment})
+	addTo(program, system{now, p.environment, func(any) bool { return p.terminalInput != "" }})
 	var out bytes.Buffer
 	program.SetArgs(positional[1:])
 	program.SetOut(&out)
 	program.SetErr(&out)
-	program.SetIn(strings.NewReader(`{"from": "the standard input"}`))
+	program.SetIn(strings.NewReader(cmp.Or(p.terminalInput, `{"from": "the standard input"}`)))
 	if err := program.ExecuteContext(t.Context()); err != nil {
 		fmt.Fprintf(&out, "tutti: %v\n[status %d]\n", err, ExitStatus(err))
 	}

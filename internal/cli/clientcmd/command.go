@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"golang.org/x/term"
 
 	"github.com/tutti-io/tutti/client"
 )
@@ -41,18 +42,25 @@ func (v commandSpec) name() string {
 func allCommands() []commandSpec {
 	return withResourceCommands(slices.Concat([]commandSpec{profileCommand()}, modelCommands(),
 		[]commandSpec{initCommand(), lintCommand(), testCommand()}, instanceCommands(), instanceUpdateCommands(),
+		[]commandSpec{countCommand(), historyCommand(), migrateCommand(), modifyCommand()},
 		taskCommands(), jobCommands(), []commandSpec{workCommand(), workerCommand(), topCommand()}, incidentCommands(),
 		messageCommands(), clusterCommands(), []commandSpec{importCommand(), adminCommand(), secretsCommand()}))
 }
 
-// system provides the clock and environment variables, which tests replace.
+// system provides the clock, environment variables and terminal detection, which tests replace.
 type system struct {
-	now       func() time.Time
-	lookupEnv func(string) (string, bool)
+	now        func() time.Time
+	lookupEnv  func(string) (string, bool)
+	isTerminal func(stream any) bool
+}
+
+func isTerminal(stream any) bool {
+	f, ok := stream.(*os.File)
+	return ok && term.IsTerminal(int(f.Fd()))
 }
 
 // AddTo adds the client commands to root. The help lists root's existing commands after them.
-func AddTo(root *cobra.Command) { addTo(root, system{time.Now, os.LookupEnv}) }
+func AddTo(root *cobra.Command) { addTo(root, system{time.Now, os.LookupEnv, isTerminal}) }
 
 func addTo(root *cobra.Command, w system) {
 	root.AddGroup(&cobra.Group{ID: "cluster", Title: "Workflow commands:"},

@@ -12,7 +12,7 @@ import (
 //
 //	0    success
 //	1    the request was rejected, or another error occurred
-//	2    invalid command line; no request was sent
+//	2    invalid command line or missing --yes; nothing was changed
 //	3    the key or ID was not found
 //	4    the cluster is unreachable or overloaded
 //	130  interrupted

@@ -14,6 +14,7 @@ import (
 
 func incidentCommands() []commandSpec {
 	var listFlags listing
+	var batch batchFlags
 	return []commandSpec{{
 		use:        "incidents [PROCESS]",
 		short:      "List incidents",
@@ -42,11 +43,14 @@ func incidentCommands() []commandSpec {
 				})
 		},
 	}, {
-		use: "resolve KEY…", short: "Resolve incidents", args: cobra.MinimumNArgs(1),
+		use: "resolve [KEY…]", short: "Resolve incidents (alias: retry)", aliases: []string{"retry"}, flags: batch.declare,
 		long: `Resolve an incident, or all incidents of a process instance, after fixing the cause. The failed
-step is retried. A job without retries gets one.`,
+step is retried. A job without retries gets one.
+
+` + batchHelp,
+		example: "  tutti resolve 2251799813685290\n  tutti retry --process payment --error 503",
 		run: func(ctx context.Context, s *session, args []string) error {
-			return s.forEachKey(args, func(key string) error { return resolveByKey(ctx, s, key) })
+			return batch.apply(ctx, s, resolveAction, args, func(key string) error { return resolveByKey(ctx, s, key) }, nil)
 		},
 	}}
 }

@@ -1,7 +1,6 @@
 package clientcmd
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,7 +19,7 @@ func instanceCommands() []commandSpec {
 	var vars variablesFlag
 	var listFlags listing
 	var versionTag string
-	var businessID string
+	var filters filterFlags
 	creation := client.ProcessInstanceCreationInstructionByID{}
 	return []commandSpec{{
 		use: "start PROCESS [NAME=VALUE…]", short: "Start a process instance", aliases: []string{"run"}, printsKeys: true,
@@ -56,30 +55,24 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 		},
 	}, {
 		use: "ps [PROCESS]", short: "List process instances", aliases: []string{"instances"}, printsKeys: true,
-		long:    `List active and suspended process instances, newest first, optionally filtered by process ID.`,
-		example: "  tutti ps\n  tutti ps expense --all\n  tutti ps --quiet expense | xargs tutti cancel",
+		long:    `List active and suspended process instances, newest first. All filter flags must match.`,
+		example: "  tutti ps\n  tutti ps expense --all\n  tutti ps --incident --var region=south --started ..7d",
 		args:    cobra.MaximumNArgs(1), suggest: suggestProcessIDs,
 		flags: func(f *pflag.FlagSet) {
 			listFlags.flags(f, "include finished instances")
-			f.StringVar(&businessID, "business-id", "", "list only instances with this business ID")
+			filters.declare(f)
 		},
 		run: func(ctx context.Context, s *session, args []string) error {
-			filter := client.ProcessInstanceFilter{}
-			if !listFlags.all {
-				filter = runningInstances
-			}
-			if len(args) == 1 {
-				filter.ProcessDefinitionID = client.Eq(args[0])
-			}
-			if businessID != "" {
-				filter.BusinessID = client.Eq(businessID)
+			filter, err := filters.parseForListing(s.now(), listFlags.all, args)
+			if err != nil {
+				return err
 			}
 			found := s.client.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{
-				Filter: filter,
+				Filter: filter.ProcessInstanceFilter,
 				Sort: []client.Sort[client.ProcessInstanceSortField]{
 					client.Desc(client.ProcessInstanceSortByStartDate)},
 			})
-			found = requireProcess(ctx, s, cmp.Or(args...), found)
+			found = requireProcess(ctx, s, filter.processID, found)
 			return printResults(s, listFlags, "No process instances.", found, s.printInstances)
 		},
 	}}
@@ -120,26 +113,30 @@ func instanceUpdateCommands() []commandSpec {
 			return s.printOutcome(values, "Variables set.")
 		},
 	},
-		stateChangeCommand("Cancel", "Canceled", (*client.Client).Cancel),
-		stateChangeCommand("Suspend", "Suspended", (*client.Client).Suspend),
-		stateChangeCommand("Resume", "Resumed", (*client.Client).Resume),
+		stateChangeCommand(cancelAction, (*client.Client).Cancel),
+		stateChangeCommand(suspendAction, (*client.Client).Suspend),
+		stateChangeCommand(resumeAction, (*client.Client).Resume),
 	}
 }
 
-// stateChangeCommand returns a command that calls change for each process instance key.
+// stateChangeCommand returns a command that calls change for each process instance key, or applies a by filter.
 func stateChangeCommand(
-	verb, done string, change func(*client.Client, context.Context, client.ProcessInstanceKey, ...client.CallOption) error,
+	a batchAction, change func(*client.Client, context.Context, client.ProcessInstanceKey, ...client.CallOption) error,
 ) commandSpec {
+	var batch batchFlags
+	name := strings.ToLower(a.verb)
 	return commandSpec{
-		use: strings.ToLower(verb) + " INSTANCE…", short: verb + " process instances",
-		args: cobra.MinimumNArgs(1), suggest: suggestInstanceKeys,
+		use: name + " [INSTANCE…]", short: a.verb + " process instances",
+		long:    a.verb + " process instances.\n\n" + batchHelp,
+		example: fmt.Sprintf("  tutti %s 2251799813685255\n  tutti %[1]s --process order --var region=south", name),
+		flags:   batch.declare, suggest: suggestInstanceKeys,
 		run: func(ctx context.Context, s *session, args []string) error {
-			return s.forEachKey(args, func(key string) error {
+			return batch.apply(ctx, s, a, args, func(key string) error {
 				if err := change(s.client, ctx, client.ProcessInstanceKey(key)); err != nil {
 					return err
 				}
-				return s.printOutcome(map[string]string{"processInstanceKey": key}, "%s %s.", done, key)
-			})
+				return s.printOutcome(map[string]string{"processInstanceKey": key}, "%s %s.", a.pastTense, key)
+			}, nil)
 		},
 	}
 }

@@ -88,18 +88,26 @@ func requireProcess[T any](ctx context.Context, s *session, id string, found ite
 				return
 			}
 		}
-		if !isEmpty || id == "" {
+		if !isEmpty {
 			return
 		}
-		definitions, err := s.client.SearchProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
-			Filter: client.ProcessDefinitionFilter{ProcessDefinitionID: client.Eq(id)}, Page: client.Limit(1)})
-		if err == nil && len(definitions.Items) == 0 {
-			const format = `process %q is not deployed, or you lack permission to read it: see "tutti processes"`
-			err = &displayError{fmt.Sprintf(format, id), client.ErrNotFound}
-		}
-		if err != nil {
+		if err := checkDeployed(ctx, s, id); err != nil {
 			var zero T
 			yield(zero, err)
 		}
 	}
+}
+
+// checkDeployed returns an error if id is neither empty nor the ID of a deployed process.
+func checkDeployed(ctx context.Context, s *session, id string) error {
+	if id == "" {
+		return nil
+	}
+	definitions, err := s.client.SearchProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
+		Filter: client.ProcessDefinitionFilter{ProcessDefinitionID: client.Eq(id)}, Page: client.Limit(1)})
+	if err == nil && len(definitions.Items) == 0 {
+		const format = `process %q is not deployed, or you lack permission to read it: see "tutti processes"`
+		return &displayError{fmt.Sprintf(format, id), client.ErrNotFound}
+	}
+	return err
 }

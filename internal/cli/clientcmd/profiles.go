@@ -90,7 +90,7 @@ func listProfilesCommand() commandSpec {
 				Address   string `json:"address"`
 				Principal string `json:"principal,omitempty"`
 				Tenant    string `json:"tenant,omitempty"`
-				InUse     bool   `json:"inUse"`
+				IsCurrent bool   `json:"current"`
 			}
 			list := []row{}
 			for _, name := range store.Names() {
@@ -106,7 +106,7 @@ func listProfilesCommand() commandSpec {
 			}
 			return printTable(s, list, "PROFILE ADDRESS USER/CLIENT TENANT CURRENT", func(p row) []any {
 				mark := ""
-				if p.InUse {
+				if p.IsCurrent {
 					mark = "yes"
 				}
 				return []any{p.Name, p.Address, p.Principal, p.Tenant, mark}

@@ -53,7 +53,7 @@ func withResourceCommands(commands []commandSpec) []commandSpec {
 	} {
 		v, r := commands[slices.IndexFunc(commands, func(v commandSpec) bool { return v.name() == same.verb })],
 			resourceNamed(same.resource)
-		v.use, v.aliases, v.subcommands = r.name+" KEY…", r.commandAliases(), nil
+		v.use, v.aliases, v.subcommands = r.name+" [KEY…]", r.commandAliases(), nil
 		add(same.verb, v)
 	}
 	for _, m := range slices.Concat(membershipCommands(), profileAliasCommands()) {

@@ -115,6 +115,8 @@ type action struct {
 var actions = []action{
 	{"list", "wait-state", "searchElementInstanceWaitStates", nil, nil},
 	{"list", "variable-name", "searchProcessDefinitionVariableNames", nil, nil},
+	{"suspend", "batch-operation", "suspendBatchOperation", nil, nil},
+	{"resume", "batch-operation", "resumeBatchOperation", nil, nil},
 	{"cancel", "batch-operation", "cancelBatchOperation", nil, nil},
 	{"complete", "user-task", "completeUserTask", nil, nil},
 	{"complete", "job", "completeJob", nil, nil},

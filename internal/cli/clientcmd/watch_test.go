@@ -33,7 +33,7 @@ func TestWatchRedeploysAfterInvalidModel(t *testing.T) {
 	save(string(model))
 
 	program := &cobra.Command{Use: "tutti", SilenceUsage: true, SilenceErrors: true}
-	addTo(program, system{time.Now, func(name string) (string, bool) {
+	addTo(program, system{now: time.Now, lookupEnv: func(name string) (string, bool) {
 		return server.URL, name == "CAMUNDA_REST_ADDRESS"
 	}})
 	screen, out := io.Pipe()

@@ -21,9 +21,9 @@ type recorder struct {
 
 // Failure is a failed action or assertion.
 type Failure struct {
-	Location string `json:"where"` // file:line
+	Location string `json:"location"` // file:line
 	Step     string `json:"step"`
-	Message  string `json:"what"`
+	Message  string `json:"message"`
 }
 
 func (t *recorder) Name() string             { return t.name }

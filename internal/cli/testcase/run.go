@@ -13,7 +13,7 @@ import (
 type Result struct {
 	File     string        `json:"file"`
 	Name     string        `json:"name"`
-	Duration time.Duration `json:"took"` // in nanoseconds
+	Duration time.Duration `json:"durationNanos"`
 	Failures []Failure     `json:"failures"`
 }
 
