@@ -320,6 +320,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 	routes = g.api.Nodes("/console/nodes", routes)
 	routes = g.api.ConsoleStatistics("/console/statistics", routes)
 	routes = g.api.ConsoleTasks("/console/tasks", routes)
+	routes = g.api.ConsoleIdentity("/console/identity", routes)
 	routes = g.api.SavedFilters("/console/saved-filters", routes)
 	routes = g.api.Permissions("/console/permissions", routes)
 	g.handler = g.api.Sessions(routes)

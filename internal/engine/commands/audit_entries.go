@@ -18,6 +18,10 @@ import (
 // entriesBefore returns the audit entries that must be read before cmd runs, because it may delete their entities.
 func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
 	switch c := cmd.(type) {
+	case *globaltables.ChangeAuthorization:
+		if old := tx.Globals.Directory().Authorization(c.Authorization.Key); old != nil && c.Change == globaltables.Delete {
+			return identityEntry(cmd, old)
+		}
 	case *engine.AssignTask:
 		e := taskEntry(tx, c.Key, cmp.Or(c.Action, "assign"))
 		if e != nil {
@@ -193,6 +197,11 @@ func identityEntry(cmd engine.Command, response any) []record.Audit {
 	switch c := cmd.(type) {
 	case *globaltables.ChangeUser:
 		e.EntityKey = c.User.Username
+		if c.Change == globaltables.Update && len(c.User.Password) > 0 {
+			e.Description = "password reset"
+		}
+	case *globaltables.ChangePassword:
+		e.EntityKey, e.Description = c.Username, "password changed"
 	case *globaltables.CreateAdmin:
 		e.EntityKey = c.User.Username
 	case *globaltables.ChangeContainer:

@@ -3,6 +3,7 @@ package commands
 import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/audit"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
@@ -18,6 +19,9 @@ func execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.
 	}
 	if c, ok := cmd.(*engine.CorrelateMessage); ok && c.StartDefinition != 0 {
 		a, isAudited = audit.Actions["createProcessInstance"]
+	}
+	if _, ok := cmd.(*globaltables.ChangePassword); ok {
+		a, isAudited = audit.Actions["updateUser"]
 	}
 	var entries []record.Audit
 	if isAudited {

@@ -242,6 +242,7 @@ var table = indexByType(
 		return Traits{Route: Route{To: FirstPartition}}
 	}, nil),
 	command(func(*globaltables.EndSession) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
+	command(func(*globaltables.ChangePassword) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*globaltables.SaveView) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*audit.RecordSecretAccess) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*audit.RecordDenial) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),

@@ -26,6 +26,8 @@ const (
 	// strongPasswordLength is the length in bytes from which a cached password is accepted during a lockout. Cache lookups
 	// are not throttled, so shorter passwords could be guessed that way.
 	strongPasswordLength = 16
+
+	lockoutDetail = "too many attempts with a wrong password; wait a minute before the next one"
 )
 
 // passwordVerifier checks passwords, caches the results and throttles guessing.
@@ -132,7 +134,7 @@ func (l *passwordVerifier) login(r *http.Request, username, password string) (*i
 		case attemptWrong:
 			return nil, unauthorized("username or password is wrong")
 		case attemptLocked:
-			return nil, unauthorized("too many attempts with a wrong password; wait a minute before the next one")
+			return nil, unauthorized(lockoutDetail)
 		case attemptThrottled:
 			return nil, resourceExhausted("too many logins are in progress; retry in a second")
 		}

@@ -23,11 +23,11 @@ func (a *API) Permissions(path string, next http.Handler) http.Handler {
 			return
 		}
 		denied := []string{}
-		if access := a.cluster.Access(principal); access != nil {
-			for _, op := range contract.Operations {
-				if !access.Permits(identity.RuleOf(op.ID), identity.Subject{}) {
-					denied = append(denied, op.ID)
-				}
+		access := a.cluster.Access(principal)
+		for _, op := range contract.Operations {
+			isDenied := access != nil && !access.Permits(identity.RuleOf(op.ID), identity.Subject{})
+			if isDenied || a.rejectExternallyManaged(&op) != nil {
+				denied = append(denied, op.ID)
 			}
 		}
 		// never fails
@@ -36,6 +36,8 @@ func (a *API) Permissions(path string, next http.Handler) http.Handler {
 			"canReadAll": a.canReadAll(principal),
 			"tenants":    a.tenantsOf(principal),
 			"user":       principal.ID,
+
+			"canChangePassword": identityHandlers{api: a}.hasPassword(principal),
 		})
 		_ = writeBody(w, http.StatusOK, jsonContentType, body)
 	})

@@ -27,7 +27,8 @@ type browser struct {
 func (s *testServer) browse(o APIOptions) (*browser, *Sessions) {
 	s.t.Helper()
 	api := NewAPI(s.cluster, o)
-	sessions := api.Sessions(New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate}))
+	routes := api.Permissions("/console/permissions", New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate}))
+	sessions := api.Sessions(api.ConsoleIdentity("/console/identity", routes))
 	server := httptest.NewServer(sessions)
 	s.t.Cleanup(server.Close)
 	return newBrowser(s.t.(*testing.T), server.URL), sessions
