@@ -3,12 +3,11 @@ import { Link, Redirect, Route, Switch, useLocation, useSearch } from 'wouter'
 import { useConnectionState } from './api/live-updates'
 import { can } from './api/server-info'
 import { useLoginRequired } from './api/session'
-import { startsOnTasks } from './api/tasks'
 import { useTenant } from './api/tenant'
 import { CommandPalette } from './components/command-palette'
 import { ConfirmationHost } from './components/confirm'
 import { FileDropZone } from './components/deploy-dialog'
-import { navItemAt } from './components/navigation'
+import { navItemAt, startPage } from './components/navigation'
 import { QueryStatus } from './components/query-status'
 import { GlobalShortcuts } from './components/shortcuts'
 import { ActivityStrip, Timeline } from './components/timeline'
@@ -63,7 +62,7 @@ export function App() {
 function Pages() {
   const [pathname] = useLocation()
   const redirect = findRedirect(pathname, useSearch())
-  if (pathname === '/' && startsOnTasks()) return <Redirect to="/tasks" replace />
+  if (pathname === '/' && startPage() !== '/') return <Redirect to={startPage()} replace />
   if (redirect) return <Redirect to={redirect} replace />
   return (
     <ErrorBoundary key={pathname.split('/')[1]}>

@@ -27,6 +27,12 @@ test('shows the cluster topology and usage', async () => {
   await s.page.getByText('1 instance started').waitFor()
 })
 
+test('warns if backups are not configured', async () => {
+  s.allowStatus(400)
+  await s.open('/admin/backups')
+  await s.page.getByText(/Backups are not configured.*--backup-dir/).waitFor()
+})
+
 test('creates a user and adds it to a group', async () => {
   await s.post('/groups', { groupId: 'claims', name: 'Claims' })
   await s.open('/admin/users')
@@ -38,9 +44,9 @@ test('creates a user and adds it to a group', async () => {
   ])
     await s.page.getByLabel(label, { exact: true }).fill(value)
   await s.page.getByRole('button', { name: 'Add', exact: true }).click()
-  await s.page.getByText('Oskar Nyberg').waitFor()
+  await s.page.getByRole('heading', { name: 'Oskar Nyberg' }).waitFor()
   await s.open('/admin/groups/claims')
-  await s.page.getByLabel('Add to users').fill('oskar')
+  await s.page.getByRole('combobox', { name: 'Add to users' }).fill('oskar')
   await s.page.keyboard.press('Enter')
   await s.page.getByRole('button', { name: 'Remove oskar' }).waitFor()
 })
@@ -53,11 +59,13 @@ test('grants a permission in the matrix', async () => {
     resourceType: 'DOCUMENT',
     permissionTypes: ['READ'],
   })
-  await s.open('/admin/authorizations')
-  await s.page.getByRole('button', { name: 'claims, Documents: read' }).click()
+  await s.open('/admin/authorizations?view=matrix')
+  await s.page.getByRole('link', { name: 'claims, Documents: read' }).click()
+  await s.page.getByRole('button', { name: 'Edit' }).click()
   await s.page.getByRole('checkbox', { name: 'create' }).click()
   await s.page.getByRole('button', { name: 'Save' }).click()
-  await s.page.getByRole('button', { name: 'claims, Documents: most' }).waitFor()
+  await s.page.getByRole('button', { name: 'Matrix' }).click()
+  await s.page.getByRole('link', { name: 'claims, Documents: most' }).waitFor()
 })
 
 test('moves a token in the diagram', async () => {
@@ -203,7 +211,7 @@ test('the permission check names the granting role and group', async () => {
     resourceType: 'PROCESS_DEFINITION',
     permissionTypes: ['READ_PROCESS_INSTANCE'],
   })
-  await s.open('/admin/authorizations')
+  await s.open('/admin/authorizations?view=check')
   await s.page.getByLabel('User', { exact: true }).fill('oskar')
   await s.page.getByLabel('Permission', { exact: true }).selectOption('READ_PROCESS_INSTANCE')
   await s.page.getByRole('button', { name: 'Check permission', exact: true }).click()

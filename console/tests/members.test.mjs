@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setUpConsole } from './harness.mjs'
 
@@ -20,7 +21,8 @@ test('creates users, groups, roles, tenants and mapping rules', async () => {
     const dialog = s.page.getByRole('dialog')
     for (const [label, value] of Object.entries(fields)) await dialog.getByLabel(label, { exact: true }).fill(value)
     await s.page.keyboard.press('Enter')
-    await cell(id).waitFor()
+    await s.page.waitForURL(`**/${page}/${id}`)
+    await s.page.getByRole('heading', { name: fields.Name }).waitFor()
   }
 })
 
@@ -52,6 +54,8 @@ test('deletes each entity after confirmation', async () => {
     await s.open(`/admin/${page}/${id}`)
     await s.page.getByRole('button', { name: 'Delete', exact: true }).click()
     await s.page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click()
+    await s.page.getByText(`${id} is deleted.`).waitFor()
+    await assert.rejects(s.call('GET', `/${page}/${id}`), /404/)
     await cell(id).waitFor({ state: 'detached' })
   }
 })

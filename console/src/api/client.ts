@@ -69,7 +69,8 @@ export async function callApi<O extends Operation>(
 
 // getConsoleJson reads one of the /console/ routes, which are not part of the public API. A body is sent with POST.
 export async function getConsoleJson<T>(path: string, signal?: AbortSignal, body?: object): Promise<T> {
-  return readJson(await send(path, { signal, ...(body && { method: 'POST', body: toJson(body) }) }))
+  const response = await send(path, { signal, ...(body && { method: 'POST', body: toJson(body) }) })
+  return response.status === 204 ? (undefined as T) : readJson(response)
 }
 
 // send returns a successful response or throws an ApiError.

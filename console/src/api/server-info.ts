@@ -11,6 +11,7 @@ export interface ServerInfo {
   partitions: number
   simulations?: boolean // whether the server can run simulations
   hasConsoleRoutes: boolean
+  canChangePassword?: boolean // false for anonymous users and with OIDC
 }
 
 export let serverInfo: ServerInfo = { version: '', data: '', partitions: 1, hasConsoleRoutes: false }
@@ -34,7 +35,12 @@ export async function loadServerInfo() {
     permissions?.canReadAll ? get('/console/info') : undefined,
     permissions && syncClock(),
   ])
-  serverInfo = { ...serverInfo, ...info, hasConsoleRoutes: !!permissions }
+  serverInfo = {
+    ...serverInfo,
+    ...info,
+    hasConsoleRoutes: !!permissions,
+    canChangePassword: permissions?.canChangePassword,
+  }
   deniedOperations = new Set(permissions?.denied ?? [])
   if (permissions) setSessionUser(permissions.user)
   setUserTenants(permissions?.tenants ?? [])

@@ -45,6 +45,7 @@ const destinations: { text: string; note: string; to: string; operation: Operati
   { text: 'Go to Tenants', note: '', to: '/admin/tenants', operation: 'searchTenants' },
   { text: 'Go to Authorizations', note: '', to: '/admin/authorizations', operation: 'searchAuthorizations' },
   { text: 'Go to Cluster variables', note: '', to: '/admin/variables', operation: 'searchClusterVariables' },
+  { text: 'Go to Backups', note: '', to: '/admin/backups', operation: 'listRuntimeBackups' },
   { text: 'Go to Audit log', note: '', to: '/admin/log', operation: 'searchAuditLogs' },
 ]
 

@@ -33,12 +33,20 @@ const navItems: { name: string; to: string; key: string; requiresAny: Operation[
       'searchAuditLogs',
       'searchClusterVariables',
       'searchGlobalTaskListeners',
+      'listRuntimeBackups',
     ],
   },
 ]
+
+// startPage returns the dashboard, or the task list or the admin pages for a user who cannot read processes.
+export function startPage() {
+  if (startsOnTasks()) return '/tasks'
+  return !can('searchProcessDefinitions') && navItemAt('/admin')?.requiresAny.some((o) => can(o)) ? '/admin' : '/'
+}
+
 // visibleNavItems returns the navigation items that the user has permission to use.
 export const visibleNavItems = () =>
-  navItems.filter((a) => (a.to === '/' ? !startsOnTasks() : a.requiresAny.some((o) => can(o))))
+  navItems.filter((a) => (a.to === '/' ? startPage() === '/' : a.requiresAny.some((o) => can(o))))
 
 // navItemAt returns the navigation item that a path belongs to.
 export const navItemAt = (path: string) => navItems.find(({ to }) => path === to || path.startsWith(to + '/'))

@@ -9,6 +9,7 @@ import { t } from '../lib/i18n'
 import { timeZone, timeZones } from '../lib/time-zone'
 import { Dialog } from './dialog'
 import { LanguageSelect } from './language-select'
+import { ChangePasswordDialog } from './password-dialog'
 import { docsUrl } from './shortcuts'
 import { TenantSwitcher } from './tenant-switcher'
 
@@ -53,6 +54,7 @@ export function UsernameForm({ onDone }: { onDone?: () => void }) {
 export function UserMenu() {
   const user = useCurrentUser()
   const [open, setOpen] = useState(false)
+  const [isChangingPassword, setChangingPassword] = useState(false)
   const notificationsEnabled = useTaskNotificationsEnabled()
   const [isBlocked, setBlocked] = useState(false)
   const [theme, setTheme] = useState(localStorage.getItem('theme') ?? 'system')
@@ -73,6 +75,7 @@ export function UserMenu() {
           </svg>
         )}
       </button>
+      {isChangingPassword && <ChangePasswordDialog onClose={() => setChangingPassword(false)} />}
       {open && (
         <Dialog title={user.name || t('User menu')} onClose={() => setOpen(false)}>
           {!user.isAuthenticated && (
@@ -132,7 +135,18 @@ export function UserMenu() {
             </div>
           )}
           {user.isAuthenticated && (
-            <div>
+            <div className="flex-row">
+              {serverInfo.canChangePassword && (
+                <button
+                  className="btn"
+                  onClick={() => {
+                    setOpen(false)
+                    setChangingPassword(true)
+                  }}
+                >
+                  {t('Change password')}
+                </button>
+              )}
               <button className="btn" onClick={() => void logOut()}>
                 {t('Log out')}
               </button>

@@ -2,9 +2,11 @@ import type { ResponseOf } from '../../api/client'
 import { canTransferLeadership, type NodeStatus, transferLeadership, useDiskSpace, useNodes } from '../../api/nodes'
 import { useApi, useCommand } from '../../api/query'
 import { can, serverInfo } from '../../api/server-info'
+import { QueryStatus } from '../../components/query-status'
 import { withBasePath } from '../../lib/base-path'
 import { serverNow } from '../../lib/clock'
 import { formatBytes, formatCount, plural } from '../../lib/format'
+import { AdminSection } from './layout'
 
 // Broker is a cluster node in the topology response.
 type Broker = ResponseOf<'getTopology'>['brokers'][number]
@@ -13,12 +15,11 @@ type Broker = ResponseOf<'getTopology'>['brokers'][number]
 export function Cluster() {
   const nodes = useNodes()
   const disk = useDiskSpace()
-  const { data } = useApi('getTopology')
+  const topology = useApi('getTopology')
+  const { data } = topology
   return (
-    <section className="admin-section" aria-label="Cluster">
-      <div className="title">
-        <h1>Cluster</h1>
-      </div>
+    <AdminSection title="Cluster" scrolls>
+      <QueryStatus query={topology} subject="the cluster status" />
       {data && (
         <>
           <dl className="card key-values">
@@ -62,7 +63,7 @@ export function Cluster() {
           ))}
         </>
       )}
-    </section>
+    </AdminSection>
   )
 }
 
@@ -72,10 +73,11 @@ const day = 86_400_000
 // Usage shows metrics for 30 days. The range ends at midnight UTC, which keeps the query key stable.
 function Usage() {
   const end = (Math.floor(serverNow() / day) + 1) * day
-  const { data } = useApi('getUsageMetrics', {
+  const usage = useApi('getUsageMetrics', {
     query: { startTime: new Date(end - 30 * day).toISOString(), endTime: new Date(end).toISOString() },
   })
-  if (!data) return null
+  const { data } = usage
+  if (!data || usage.error) return <QueryStatus query={usage} subject="the usage metrics" compact />
   return (
     <dl className="card key-values" aria-label="The last 30 days">
       <div>
@@ -110,7 +112,7 @@ function Node({ broker: b, status: s }: { broker: Broker; status?: NodeStatus })
   const isLeader = (partition: number, role: string) =>
     s ? !s.silent && s.partitions.includes(partition) : role === 'leader'
   return (
-    <div className="card">
+    <div className="card node-card">
       <div className="flex-row node">
         <h2>Node {b.nodeId}</h2>
         <span className="mono faint">{b.host && `${b.host}:${b.port}`}</span>

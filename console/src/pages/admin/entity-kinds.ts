@@ -1,89 +1,130 @@
-import type { Operation } from '../../api/client'
+import { callApi, type Operation } from '../../api/client'
+import { containsText } from '../../api/filter-conditions'
+import type { Suggest } from '../../api/filter-model'
+import type { ContainerType, IdentityType } from '../../api/identity'
+import { fetchAll } from '../../api/list'
+import { can } from '../../api/server-info'
+import { capitalize, formatEnum } from '../../lib/format'
+
+// Entity is a user, group, role, tenant or mapping rule.
+export type Entity = Record<string, string | null>
+
+interface EntityField {
+  name: string
+  label: string
+  isOptional?: boolean
+}
 
 // EntityKind describes the API operations and fields of an identity entity, such as a user or a role.
 export interface EntityKind {
+  type: IdentityType
   path: string
   name: string // menu label
   singular: string
   id: string // name of the ID field
-  search: Operation
+  idLabel: string
+  fields: EntityField[] // the editable fields
+  // All kinds have operations of the same shape, so they are typed as those of users.
+  search: 'searchUsers'
+  get: 'getUser'
   create: Operation
+  update: Operation
   remove: Operation
-  fields: { name: string; label: string; secret?: boolean; optional?: boolean }[] // inputs for creation
-  members?: { name: string; id: string; search: Operation; add: Operation; remove: Operation }[]
 }
 
-// commonFields lists the form fields that groups, roles and tenants share.
-const commonFields = [
-  { name: 'name', label: 'Name' },
-  { name: 'description', label: 'Description', optional: true },
+// nounOf returns a type as operation IDs spell it, such as "MappingRule".
+const nounOf = (type: IdentityType) => formatEnum(type).split(' ').map(capitalize).join('')
+
+export const idFields: Record<IdentityType, string> = {
+  USER: 'username',
+  GROUP: 'groupId',
+  ROLE: 'roleId',
+  TENANT: 'tenantId',
+  CLIENT: 'clientId',
+  MAPPING_RULE: 'mappingRuleId',
+}
+
+const defineKind = (type: IdentityType, ...fields: EntityField[]): EntityKind => ({
+  type,
+  path: formatEnum(type).replace(' ', '-') + 's',
+  name: capitalize(formatEnum(type)) + 's',
+  singular: formatEnum(type),
+  id: idFields[type],
+  idLabel: type === 'USER' ? 'Username' : 'ID',
+  fields: [{ name: 'name', label: 'Name', isOptional: type === 'USER' }, ...fields],
+  search: (type === 'MAPPING_RULE' ? 'searchMappingRule' : `search${nounOf(type)}s`) as 'searchUsers',
+  get: `get${nounOf(type)}` as 'getUser',
+  create: `create${nounOf(type)}` as Operation,
+  update: `update${nounOf(type)}` as Operation,
+  remove: `delete${nounOf(type)}` as Operation,
+})
+
+const description = { name: 'description', label: 'Description', isOptional: true }
+
+export const entityKinds = [
+  defineKind('USER', { name: 'email', label: 'Email', isOptional: true }),
+  defineKind('GROUP', description),
+  defineKind('ROLE', description),
+  defineKind('TENANT', description),
+  defineKind('MAPPING_RULE', { name: 'claimName', label: 'Claim' }, { name: 'claimValue', label: 'Claim value' }),
 ]
 
-// kindWithMembers builds the EntityKind for groups, roles or tenants. kinds lists the member types.
-const kindWithMembers = (singular: 'Group' | 'Role' | 'Tenant', kinds: string[]): EntityKind => {
-  const id = singular.toLowerCase() + 'Id'
-  const member: Record<string, [string, string]> = {
-    User: ['Users', 'username'],
-    Group: ['Groups', 'groupId'],
-    Role: ['Roles', 'roleId'],
-    Client: ['Clients', 'clientId'],
-    MappingRule: ['Mapping rules', 'mappingRuleId'],
-  }
+// readableKind returns undefined for clients, which are not stored, and for kinds that the user cannot read.
+const readableKind = (type?: string | null) => entityKinds.find((k) => k.type === type && can(k.search))
+
+// entityHref returns the page of an entity, if the user can open one.
+export function entityHref(type: string | null, id: string) {
+  const kind = readableKind(type)
+  return kind && `/admin/${kind.path}/${encodeURIComponent(id)}`
+}
+
+// callEntityApi calls an operation of any kind without its specific types.
+export const callEntityApi = (operation: Operation, request: object): Promise<unknown> =>
+  callApi(operation as 'searchUsers', request)
+
+export const memberTypes: Record<ContainerType, IdentityType[]> = {
+  GROUP: ['USER', 'CLIENT', 'MAPPING_RULE'],
+  ROLE: ['USER', 'GROUP', 'CLIENT', 'MAPPING_RULE'],
+  TENANT: ['USER', 'GROUP', 'ROLE', 'CLIENT', 'MAPPING_RULE'],
+}
+
+// membershipOperations returns the operations on one type of member of a group, role or tenant.
+export function membershipOperations(containerType: ContainerType, memberType: IdentityType) {
+  const [container, member] = [nounOf(containerType), nounOf(memberType)]
+  const [subject, target] = containerType === 'ROLE' ? [container, member] : [member, container]
+  const listed = containerType === 'TENANT' && memberType === 'GROUP' ? 'GroupId' : member
   return {
-    path: singular.toLowerCase() + 's',
-    name: singular + 's',
-    singular: singular.toLowerCase(),
-    id,
-    search: `search${singular}s` as Operation,
-    create: `create${singular}` as Operation,
-    remove: `delete${singular}` as Operation,
-    fields: [{ name: id, label: 'ID' }, ...commonFields],
-    members: kinds.map((m) => ({
-      name: member[m][0],
-      id: member[m][1],
-      search: (singular === 'Tenant' && m === 'Group'
-        ? 'searchGroupIdsForTenant'
-        : `search${m}sFor${singular}`) as Operation,
-      // The operation IDs for roles use a different word order.
-      add: (singular === 'Role' ? `assignRoleTo${m}` : `assign${m}To${singular}`) as Operation,
-      remove: (singular === 'Role' ? `unassignRoleFrom${m}` : `unassign${m}From${singular}`) as Operation,
-    })),
+    search: `search${listed}sFor${container}` as 'searchUsersForGroup',
+    add: `assign${subject}To${target}` as Operation,
+    remove: `unassign${subject}From${target}` as Operation,
   }
 }
 
-// entityKinds describes the identity entities, such as users, that the admin pages manage.
-export const entityKinds: EntityKind[] = [
-  {
-    path: 'users',
-    name: 'Users',
-    singular: 'user',
-    id: 'username',
-    search: 'searchUsers',
-    create: 'createUser',
-    remove: 'deleteUser',
-    fields: [
-      { name: 'username', label: 'Username' },
-      { name: 'name', label: 'Name' },
-      { name: 'email', label: 'Email', optional: true },
-      { name: 'password', label: 'Password', secret: true },
-    ],
-  },
-  kindWithMembers('Group', ['User', 'Client', 'MappingRule']),
-  kindWithMembers('Role', ['User', 'Group', 'Client', 'MappingRule']),
-  kindWithMembers('Tenant', ['User', 'Group', 'Role', 'Client', 'MappingRule']),
-  {
-    path: 'mapping-rules',
-    name: 'Mapping rules',
-    singular: 'mapping rule',
-    id: 'mappingRuleId',
-    search: 'searchMappingRule',
-    create: 'createMappingRule',
-    remove: 'deleteMappingRule',
-    fields: [
-      { name: 'mappingRuleId', label: 'ID' },
-      { name: 'name', label: 'Name' },
-      { name: 'claimName', label: 'Claim' },
-      { name: 'claimValue', label: 'Claim value' },
-    ],
-  },
-]
+// textFilter matches a part of the ID, name or email address. The API has no such filter for tenants.
+export const textFilter = (kind: EntityKind, text: string) => ({
+  $or: [kind.id, 'name', ...(kind.type === 'USER' ? ['email'] : [])].map((field) => ({ [field]: containsText(text) })),
+})
+
+// filterTenants replaces textFilter for a complete list of tenants.
+export const filterTenants = (tenants: Entity[], text: string) =>
+  tenants.filter((t) => `${t.tenantId}\n${t.name}`.toLowerCase().includes(text.toLowerCase()))
+
+// suggestEntities offers the IDs of the matching entities of a type.
+export const suggestEntities =
+  (type: string): Suggest =>
+  async (text, signal) => {
+    const kind = readableKind(type)
+    if (!kind) return { items: [], page: { totalItems: 0 } }
+    const limit = 20
+    const toSuggestion = (e: Entity) => ({ value: e[kind.id]!, label: e.name })
+    if (type === 'TENANT') {
+      const matches = filterTenants(await fetchAll(kind.search, {}, signal), text)
+      return { items: matches.slice(0, limit).map(toSuggestion), page: { totalItems: matches.length } }
+    }
+    const { items, page } = await callApi(
+      kind.search,
+      { body: { filter: textFilter(kind, text), page: { limit } } },
+      signal,
+    )
+    return { items: items.map(toSuggestion), page }
+  }

@@ -4,12 +4,15 @@ import type { Operation } from '../../api/client'
 import { useApi } from '../../api/query'
 import { can } from '../../api/server-info'
 import { ActivityStrip, Timeline } from '../../components/timeline'
-import { formatCount } from '../../lib/format'
+import { formatTotal } from '../../lib/format'
 import { AuditLog } from './audit-log'
 import { Authorizations } from './authorizations'
+import { Backups } from './backups'
 import { Cluster } from './cluster'
+import { EntityDetails } from './entity-details'
 import { entityKinds } from './entity-kinds'
 import { EntityList } from './entity-list'
+import { AdminSection } from './layout'
 import { Listeners } from './listeners'
 import { ClusterVariables } from './variables'
 import './admin.css'
@@ -38,6 +41,7 @@ const sections: { path: string; name: string; operation: Operation; page: () => 
     showsCount: true,
   },
   { path: 'log', name: 'Audit log', operation: 'searchAuditLogs', page: AuditLog },
+  { path: 'backups', name: 'Backups', operation: 'listRuntimeBackups', page: Backups },
   { path: 'cluster', name: 'Cluster', operation: 'getTopology', page: Cluster },
 ]
 
@@ -45,9 +49,10 @@ const sections: { path: string; name: string; operation: Operation; page: () => 
 export default function Admin({ params }: { params: { area?: string; id?: string } }) {
   const entityPages = entityKinds.filter((k) => can(k.search))
   const otherPages = sections.filter((o) => can(o.operation))
-  const area = params.area ?? entityPages[0]?.path ?? otherPages.find((r) => r.path === 'cluster')?.path
+  const area = params.area ?? entityPages[0]?.path ?? otherPages[0]?.path
   const kind = entityPages.find((k) => k.path === area)
   const Other = otherPages.find((o) => o.path === area)?.page
+  const requested = [...entityKinds, ...sections].find((p) => p.path === area)
   return (
     <>
       <main className="admin">
@@ -66,14 +71,21 @@ export default function Admin({ params }: { params: { area?: string; id?: string
             />
           ))}
         </nav>
-        {kind ? (
-          <EntityList key={kind.path} kind={kind} id={params.id && decodeURIComponent(params.id)} />
+        {kind && params.id ? (
+          <EntityDetails key={`${kind.path} ${params.id}`} kind={kind} id={decodeURIComponent(params.id)} />
+        ) : kind ? (
+          <EntityList key={kind.path} kind={kind} />
         ) : Other ? (
           <Other />
         ) : (
-          <p className="empty">
-            <b>Page not found.</b>
-          </p>
+          <AdminSection title={requested?.name ?? 'Page not found.'}>
+            {requested && (
+              <p className="empty failed" role="alert">
+                <b>You do not have permission to see this page.</b>Ask an administrator for access. With OIDC, users are
+                managed at the identity provider.
+              </p>
+            )}
+          </AdminSection>
         )}
       </main>
       <Timeline>
@@ -103,7 +115,7 @@ function NavEntry({
   return (
     <Link href={`/admin/${path}`} aria-current={path === currentPath ? 'page' : undefined}>
       <span className="grow">{name}</span>
-      {data && <span className="faint">{formatCount(data.page.totalItems)}</span>}
+      {data && <span className="faint">{formatTotal(data.page)}</span>}
     </Link>
   )
 }

@@ -1,11 +1,16 @@
 import { useState } from 'react'
 import { callApi, type Schemas } from '../../api/client'
-import { useApi, useCommand } from '../../api/query'
+import { type FilterModel, textField } from '../../api/filter-model'
+import { type FilterOf, useList } from '../../api/list'
 import { can } from '../../api/server-info'
+import { useFilter } from '../../api/use-filter'
 import { Checkbox } from '../../components/checkbox'
 import { confirmAction } from '../../components/confirm'
-import { Dialog } from '../../components/dialog'
+import { DataList } from '../../components/data-list'
+import { FilterBox } from '../../components/filter-box'
+import { FormDialog } from '../../components/form-dialog'
 import { formatEnum } from '../../lib/format'
+import { AdminSection, RowActions } from './layout'
 
 type Listener = Schemas['GlobalTaskListenerResult']
 // Event is a user task lifecycle event that triggers a global listener.
@@ -44,11 +49,21 @@ const draftOf = (l: Listener): Draft => ({
   exists: true,
 })
 
+const model: FilterModel<FilterOf<'searchGlobalTaskListeners'>> = {
+  fields: { id: textField('ID', 'id'), type: textField('Job type', 'type') },
+  defaultKind: 'id',
+  hint: 'Part of an ID, or: type notify',
+}
+
 // Listeners manages the global task listeners, which apply to the user tasks of all processes.
 export function Listeners() {
-  const results = useApi('searchGlobalTaskListeners', {
-    body: { sort: [{ field: 'priority', order: 'DESC' }], page: { limit: 1000 } },
-  }).data
+  const state = useFilter(model)
+  const list = useList('searchGlobalTaskListeners', {
+    filter: state.filter,
+    filterError: state.error,
+    sort: [{ field: 'priority', order: 'DESC' }],
+  })
+  const [canEdit, canDelete] = [can('updateGlobalTaskListener'), can('deleteGlobalTaskListener')]
   const [edited, edit] = useState<Draft>()
   const remove = (id: string) =>
     confirmAction({
@@ -58,69 +73,53 @@ export function Listeners() {
       success: `${id} is deleted.`,
     })
   return (
-    <section className="admin-section" aria-label="Task listeners">
-      <div className="flex-row title">
-        <h1>Task listeners</h1>
-        <span className="grow" />
-        {can('createGlobalTaskListener') && (
+    <AdminSection
+      title="Task listeners"
+      actions={
+        can('createGlobalTaskListener') && (
           <button className="btn primary" onClick={() => edit(emptyDraft)}>
             Add a listener
           </button>
-        )}
-      </div>
-      <div className="card">
-        {results && !results.items.length ? (
-          <p className="empty">
-            <b>No task listeners.</b>A global listener creates jobs for user task events in all processes.
-          </p>
-        ) : (
-          <table className="grid">
-            <thead>
-              <tr>
-                <th>ID</th>
-                <th>Job type</th>
-                <th>Events</th>
-                <th>Order</th>
-                <th className="num">Priority</th>
-                <th>
-                  <span className="faint">Actions</span>
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {results?.items.map((l) => (
-                <tr key={l.id}>
-                  <td className="truncate">
-                    <b>{l.id}</b>
-                  </td>
-                  <td className="mono truncate">{l.type}</td>
-                  <td className="truncate">{l.eventTypes.map((e) => formatEnum(e)).join(', ')}</td>
-                  <td>{l.afterNonGlobal ? 'after' : 'before'} model listeners</td>
-                  <td className="num">{l.priority}</td>
-                  <td className="num">
-                    {l.source === 'API' ? (
-                      can('updateGlobalTaskListener', 'deleteGlobalTaskListener') && (
-                        <>
-                          <button className="btn small" onClick={() => edit(draftOf(l))}>
-                            Edit
-                          </button>{' '}
-                          <button className="btn small danger" onClick={() => remove(l.id)}>
-                            Delete
-                          </button>
-                        </>
-                      )
-                    ) : (
-                      <span className="faint">set in the configuration</span>
-                    )}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )}
-      </div>
+        )
+      }
+    >
+      <DataList
+        label="Task listeners"
+        noun="listener"
+        list={list}
+        rowKey={(l) => l.id}
+        toolbar={<FilterBox state={state} />}
+        empty={
+          state.terms.length ? undefined : (
+            <>
+              <b>No task listeners.</b>A global listener creates jobs for user task events in all processes.
+            </>
+          )
+        }
+        columns={[
+          { header: 'ID', sort: 'id', className: 'truncate', cell: (l) => <b>{l.id}</b> },
+          { header: 'Job type', sort: 'type', className: 'mono truncate', cell: (l) => l.type },
+          { header: 'Events', cell: (l) => l.eventTypes.map(formatEnum).join(', ') },
+          { header: 'Order', cell: (l) => `${l.afterNonGlobal ? 'after' : 'before'} model listeners` },
+          { header: 'Priority', sort: 'priority', className: 'num', cell: (l) => l.priority },
+          (canEdit || canDelete) && {
+            header: 'Actions',
+            className: 'num',
+            cell: (l) =>
+              l.source === 'API' ? (
+                <RowActions
+                  name={l.id}
+                  onEdit={canEdit && (() => edit(draftOf(l)))}
+                  onDelete={canDelete && (() => remove(l.id))}
+                />
+              ) : (
+                <span className="faint">set in the configuration</span>
+              ),
+          },
+        ]}
+      />
       {edited && <ListenerDialog draft={edited} onChange={edit} onClose={() => edit(undefined)} />}
-    </section>
+    </AdminSection>
   )
 }
 
@@ -133,7 +132,8 @@ function ListenerDialog({
   onChange: (d: Draft) => void
   onClose: () => void
 }) {
-  const save = useCommand(async () => {
+  const save = async () => {
+    if (!draft.eventTypes.length) throw new Error('Select at least one event.')
     const body = {
       type: draft.type,
       eventTypes: draft.eventTypes,
@@ -143,8 +143,7 @@ function ListenerDialog({
     }
     if (draft.exists) await callApi('updateGlobalTaskListener', { path: { id: draft.id }, body })
     else await callApi('createGlobalTaskListener', { body: { id: draft.id, ...body } })
-    onClose()
-  }, 'Listener saved.')
+  }
   const toggle = (e: Event) => {
     const rest = draft.eventTypes.filter((t) => t !== e && (e as string) !== 'all' && (t as string) !== 'all')
     onChange({ ...draft, eventTypes: draft.eventTypes.includes(e) ? rest : [...rest, e] })
@@ -162,48 +161,35 @@ function ListenerDialog({
     </label>
   )
   return (
-    <Dialog title={draft.exists ? draft.id : 'Add a listener'} onClose={onClose}>
-      <form
-        className="form"
-        onSubmit={(e) => {
-          e.preventDefault()
-          save.mutate()
-        }}
-      >
-        {!draft.exists && text('id', 'ID')}
-        {text('type', 'Job type')}
-        <fieldset className="field">
-          <legend>Events</legend>
-          <ul className="item-list">
-            {events.map((e) => (
-              <li key={e}>
-                <Checkbox checked={draft.eventTypes.includes(e)} label={formatEnum(e)} onChange={() => toggle(e)} />
-                <span className="grow">{formatEnum(e)}</span>
-              </li>
-            ))}
-          </ul>
-        </fieldset>
-        <div className="flex-row">
-          {text('retries', 'Retries', true)}
-          {text('priority', 'Priority', true)}
-        </div>
-        <div className="flex-row">
-          <Checkbox
-            checked={draft.afterNonGlobal}
-            label="Run after the listeners in the model"
-            onChange={() => onChange({ ...draft, afterNonGlobal: !draft.afterNonGlobal })}
-          />
-          <span className="grow">Run after the listeners in the model</span>
-        </div>
-        <div className="dialog-actions">
-          <button className="btn primary" type="submit" disabled={save.isPending || !draft.eventTypes.length}>
-            Save
-          </button>
-          <button className="btn" type="button" onClick={onClose}>
-            Cancel
-          </button>
-        </div>
-      </form>
-    </Dialog>
+    <FormDialog
+      title={draft.exists ? draft.id : 'Add a listener'}
+      success="Listener saved."
+      onSubmit={save}
+      onClose={onClose}
+    >
+      {!draft.exists && text('id', 'ID')}
+      {text('type', 'Job type')}
+      <fieldset className="field-grid">
+        <legend className="label-like">Events</legend>
+        {events.map((e) => (
+          <label key={e}>
+            <input type="checkbox" checked={draft.eventTypes.includes(e)} onChange={() => toggle(e)} />
+            {formatEnum(e)}
+          </label>
+        ))}
+      </fieldset>
+      <div className="field-grid">
+        {text('retries', 'Retries', true)}
+        {text('priority', 'Priority', true)}
+      </div>
+      <div className="flex-row">
+        <Checkbox
+          checked={draft.afterNonGlobal}
+          label="Run after the listeners in the model"
+          onChange={() => onChange({ ...draft, afterNonGlobal: !draft.afterNonGlobal })}
+        />
+        <span className="grow">Run after the listeners in the model</span>
+      </div>
+    </FormDialog>
   )
 }

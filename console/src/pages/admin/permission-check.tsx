@@ -1,146 +1,97 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { callApi, type Schemas } from '../../api/client'
-import { useApi, useCommand } from '../../api/query'
+import {
+  type Authorization,
+  fetchMemberships,
+  type Permission,
+  type ResourceType,
+  useCatalog,
+} from '../../api/identity'
+import { countMatches, fetchAll } from '../../api/list'
+import { can } from '../../api/server-info'
+import { Combobox } from '../../components/combobox'
+import { InputField, SelectField } from '../../components/form-dialog'
+import { QueryStatus } from '../../components/query-status'
 import { formatEnum } from '../../lib/format'
+import { suggestEntities } from './entity-kinds'
+import { describeScope, enumOptions, resourceOptions } from './resources'
 
-type Authorization = Schemas['AuthorizationResult']
-// Resource is a resource type that authorizations apply to.
-type Resource = Schemas['ResourceTypeEnum']
-type Permission = Schemas['PermissionTypeEnum']
-
-// explainGrant describes how an authorization applies to a user. It returns undefined if it does not apply.
-async function explainGrant(username: string, a: Authorization): Promise<string | undefined> {
-  const page = { page: { limit: 10_000 } }
-  const inGroup = async (groupId: string) =>
-    (await callApi('searchUsersForGroup', { path: { groupId }, body: page })).items.some((u) => u.username === username)
-  if (a.ownerType === 'USER') return a.ownerId === username ? 'directly' : undefined
-  if (a.ownerType === 'GROUP') return (await inGroup(a.ownerId)) ? `through the group ${a.ownerId}` : undefined
-  if (a.ownerType !== 'ROLE') return undefined
-  const roleId = a.ownerId
-  if (
-    (await callApi('searchUsersForRole', { path: { roleId }, body: page })).items.some((u) => u.username === username)
-  )
-    return `through the role ${roleId}`
-  for (const { groupId } of (await callApi('searchGroupsForRole', { path: { roleId }, body: page })).items) {
-    if (await inGroup(groupId)) return `through the role ${roleId} of the group ${groupId}`
-  }
+interface Question {
+  username: string
+  resourceType: ResourceType
+  permission: Permission
+  resourceId: string // empty for any resource
 }
 
-interface PermissionCheckProps {
-  authorizations: Authorization[]
-  availablePermissions: Map<Resource, Permission[]>
-  resourceLabels: Partial<Record<Resource, string>>
+// checkPermission returns one line for each authorization that grants the permission, or one line if none does.
+async function checkPermission({ username, resourceType, permission, resourceId }: Question) {
+  if (!username) throw new Error('Enter a username.')
+  const [memberships, authorizations] = await Promise.all([
+    fetchMemberships('USER', username),
+    fetchAll('searchAuthorizations', { filter: { resourceType } }),
+  ])
+  const sourceOf = (a: Authorization) => {
+    if (a.ownerType === 'USER' && a.ownerId === username) return 'directly'
+    const m = memberships.items.find((m) => m.type === a.ownerType && m.id === a.ownerId)
+    return m && `through the ${formatEnum(m.type)} ${m.id}${m.viaId ? ` of the group ${m.viaId}` : ''}`
+  }
+  const coversResource = (a: Authorization) => a.resourceId === '*' || (!!resourceId && a.resourceId === resourceId)
+  const grants = authorizations
+    .filter((a) => a.permissionTypes.includes(permission) && sourceOf(a))
+    .filter((a) => !resourceId || a.resourcePropertyName || coversResource(a))
+    .map((a) => `${sourceOf(a)}${coversResource(a) ? '' : `, but only for ${describeScope(a)}`}.`)
+  if (grants.length) return grants.map((text) => ({ tone: 'run', verdict: 'Granted', text }))
+
+  const unknown = (text: string) => [{ tone: 'wait', verdict: 'Unknown.', text }]
+  if (!can('searchUsers') || memberships.restricted.some((type) => type !== 'TENANT'))
+    return unknown('The permission may come from a token claim, or from a group or role that you cannot read.')
+  if (!(await countMatches('searchUsers', { username })).totalItems) return unknown(`No user ${username} was found.`)
+  return [{ tone: 'error', verdict: 'Denied.', text: 'No authorization grants this permission.' }]
 }
 
 // PermissionCheck shows whether a user has a permission, and through which role or group.
-export function PermissionCheck({ authorizations, availablePermissions, resourceLabels }: PermissionCheckProps) {
-  const users = useApi('searchUsers', { body: { page: { limit: 1000 } } }).data?.items ?? []
-  const [username, setUsername] = useState('')
-  const [resource, setResource] = useState<Resource>('PROCESS_DEFINITION')
-  const [permission, setPermission] = useState<Permission>()
-  const [id, setId] = useState('')
-  const [result, setResult] = useState<{ isAllowed: boolean; text: string }>()
-  const permissions = availablePermissions.get(resource) ?? []
-  const checkedPermission = permission && permissions.includes(permission) ? permission : permissions[0]
-  const find = useCommand(async () => {
-    setResult(undefined)
-    const matching = authorizations.filter(
-      (a) =>
-        a.resourceType === resource &&
-        a.permissionTypes.includes(checkedPermission) &&
-        (!id || a.resourceId === '*' || a.resourceId === id),
-    )
-    const grants = await Promise.all(
-      matching.map(
-        async (a) => [a.resourceId === '*' ? 'all' : (a.resourceId ?? ''), await explainGrant(username, a)] as const,
-      ),
-    )
-    const results = grants.filter(([, explanation]) => explanation)
-    const first = results.find(([resourceId]) => resourceId === 'all') ?? results[0]
-    if (!first)
-      return setResult({
-        isAllowed: false,
-        text: users.some((p) => p.username === username)
-          ? 'No authorization grants this permission.'
-          : `There is no user ${username}.`,
-      })
-    const only =
-      first[0] === 'all' ? '' : `, but only for ${[...new Set(results.map(([resourceId]) => resourceId))].join(', ')}`
-    setResult({ isAllowed: true, text: `${first[1]}${id ? '' : only}.` })
-  })
-  const verdict = result?.isAllowed ? 'Granted' : 'Denied.'
-  const updateInput = (change: () => void) => {
-    change()
-    setResult(undefined)
-  }
+export function PermissionCheck() {
+  const catalog = useCatalog()
+  const check = useMutation({ mutationFn: checkPermission })
+  const [resourceType, setResourceType] = useState<ResourceType>('PROCESS_DEFINITION')
+  const [selected, select] = useState<Permission>()
+  if (!catalog.data) return <QueryStatus query={catalog} subject="the permission types" />
+  const permissions = catalog.data.permissions[resourceType]
+  const permission = permissions.find((p) => p === selected) ?? permissions[0]
   return (
     <form
-      className="permission-check card"
+      className="permission-check card form"
       aria-label="Check permission"
+      onChange={check.reset}
       onSubmit={(e) => {
         e.preventDefault()
-        find.mutate()
+        const read = (name: string) => String(new FormData(e.currentTarget).get(name)).trim()
+        check.mutate({ username: read('username'), resourceId: read('resourceId'), resourceType, permission })
       }}
     >
-      <span>User</span>
-      <input
-        className="input"
-        aria-label="User"
-        list="people"
-        placeholder="username"
-        required
-        value={username}
-        onInput={(e) => updateInput(() => setUsername(e.currentTarget.value.trim()))}
-      />
-      <datalist id="people">
-        {users.map((p) => (
-          <option key={p.username} value={p.username}>
-            {p.name}
-          </option>
-        ))}
-      </datalist>
-      <select
-        className="input"
-        aria-label="Permission"
-        value={checkedPermission}
-        onChange={(e) => updateInput(() => setPermission(e.currentTarget.value as Permission))}
-      >
-        {permissions.map((p) => (
-          <option key={p} value={p}>
-            {formatEnum(p)}
-          </option>
-        ))}
-      </select>
-      <span>on</span>
-      <select
-        className="input"
-        aria-label="Resource type"
-        value={resource}
-        onChange={(e) => updateInput(() => setResource(e.currentTarget.value as Resource))}
-      >
-        {[...availablePermissions.keys()].map((r) => (
-          <option key={r} value={r}>
-            {resourceLabels[r] ?? formatEnum(r)}
-          </option>
-        ))}
-      </select>
-      <input
-        className="input"
-        aria-label="Resource ID"
-        placeholder="ID (optional)"
-        value={id}
-        onInput={(e) => updateInput(() => setId(e.currentTarget.value.trim()))}
-      />
-      <button className="btn" type="submit" disabled={find.isPending || !checkedPermission}>
+      <div className="field-grid">
+        <Combobox label="User" name="username" suggest={suggestEntities('USER')} onChange={check.reset} />
+        <SelectField label="Resource type" value={resourceType} options={resourceOptions} onChange={setResourceType} />
+        <SelectField label="Permission" value={permission} options={enumOptions(permissions)} onChange={select} />
+        <InputField
+          label="Resource ID"
+          name="resourceId"
+          placeholder="optional"
+          required={false}
+          onInput={check.reset}
+        />
+      </div>
+      <button className="btn primary" type="submit" disabled={check.isPending}>
         Check permission
       </button>
-      <p role="status">
-        {result && (
-          <>
-            <b className={`state ${result.isAllowed ? 'run' : 'error'}`}>{verdict}</b> {result.text}
-          </>
-        )}
-      </p>
+      <div role="status">
+        {check.error && <p className="error">The check failed. {check.error.message}</p>}
+        {check.data?.map(({ tone, verdict, text }, i) => (
+          <p key={i}>
+            <b className={`state ${tone}`}>{verdict}</b> {text}
+          </p>
+        ))}
+      </div>
     </form>
   )
 }

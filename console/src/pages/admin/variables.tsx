@@ -1,128 +1,176 @@
 import { useState } from 'react'
 import { callApi } from '../../api/client'
-import { useApi, useCommand } from '../../api/query'
+import { enumField, exactField, type FilterModel, textField } from '../../api/filter-model'
+import { type FilterOf, type ItemOf, useList } from '../../api/list'
+import { enums } from '../../api/routes'
 import { can } from '../../api/server-info'
+import { tenants } from '../../api/tenant'
+import { useFilter } from '../../api/use-filter'
 import { confirmAction } from '../../components/confirm'
-import { Dialog } from '../../components/dialog'
-import { parseJson } from '../../lib/json'
+import { DataList } from '../../components/data-list'
+import { FilterBox } from '../../components/filter-box'
+import { FormDialog, InputField, SelectField } from '../../components/form-dialog'
+import { parseJson, parseVariables, toJson } from '../../lib/json'
+import { suggestEntities } from './entity-kinds'
+import { AdminSection, RowActions } from './layout'
 
-// ClusterVariables manages the variables that are visible to all expressions.
-export function ClusterVariables() {
-  const query = { truncateValues: 'false' } // the editor saves these values
-  const results = useApi('searchClusterVariables', { query, body: { page: { limit: 1000 } } }).data
-  const [edited, edit] = useState<{ name: string; value: string; exists: boolean }>()
-  const remove = (name: string) =>
-    confirmAction({
-      action: `Delete variable ${name}`,
-      effect: 'Expressions can no longer read it. This cannot be undone.',
-      run: () => callApi('deleteGlobalClusterVariable', { path: { name } }),
-      success: `${name} is deleted.`,
-    })
-  const save = useCommand(async () => {
-    const value = parseJson(edited!.value)
-    if (edited!.exists) await callApi('updateGlobalClusterVariable', { path: { name: edited!.name }, body: { value } })
-    else await callApi('createGlobalClusterVariable', { body: { name: edited!.name, value } })
-    edit(undefined)
+type Variable = ItemOf<'searchClusterVariables'>
+
+const kindLabels: Record<Variable['kind'], string> = { JSON: 'JSON', SECRET_REFERENCE: 'Secret reference' }
+
+const model: FilterModel<FilterOf<'searchClusterVariables'>> = {
+  fields: {
+    name: textField('Name', 'name'),
+    kind: enumField('Kind', 'kind', enums.ClusterVariableKindEnum),
+    scope: enumField('Scope', 'scope', enums.ClusterVariableScopeEnum),
+    tenant: exactField('Tenant', 'tenantId', suggestEntities('TENANT')),
+  },
+  defaultKind: 'name',
+  hint: 'Part of a name, or: kind secret reference',
+}
+
+const remove = ({ name, tenantId }: Variable) =>
+  confirmAction({
+    action: `Delete variable ${name}`,
+    effect: `Expressions${tenantId ? ` in the tenant ${tenantId}` : ''} can no longer read it. This cannot be undone.`,
+    run: () =>
+      tenantId
+        ? callApi('deleteTenantClusterVariable', { path: { tenantId, name } })
+        : callApi('deleteGlobalClusterVariable', { path: { name } }),
+    success: `${name} is deleted.`,
   })
+
+const describeMetadata = (v: Variable) =>
+  Object.entries(v.metadata)
+    .map(([key, value]) => `${key}: ${value}`)
+    .join(', ')
+
+// ClusterVariables manages the variables that are visible to all expressions, globally or in one tenant.
+export function ClusterVariables() {
+  const state = useFilter(model)
+  const list = useList('searchClusterVariables', {
+    query: { truncateValues: 'false' }, // the editor saves these values
+    filter: state.filter,
+    filterError: state.error,
+    sort: [{ field: 'name', order: 'ASC' }],
+  })
+  const [edited, edit] = useState<Partial<Variable>>()
+  const [canEdit, canDelete] = [can('updateGlobalClusterVariable'), can('deleteGlobalClusterVariable')]
   return (
-    <section className="admin-section" aria-label="Cluster variables">
-      <div className="flex-row title">
-        <h1>Cluster variables</h1>
-        <span className="grow" />
-        {can('createGlobalClusterVariable') && (
-          <button className="btn primary" onClick={() => edit({ name: '', value: '""', exists: false })}>
+    <AdminSection
+      title="Cluster variables"
+      actions={
+        can('createGlobalClusterVariable') && (
+          <button className="btn primary" onClick={() => edit({})}>
             Add a variable
           </button>
-        )}
+        )
+      }
+    >
+      <DataList
+        label="Cluster variables"
+        noun="variable"
+        list={list}
+        rowKey={(v) => toJson([v.tenantId, v.name])}
+        toolbar={<FilterBox state={state} />}
+        empty={
+          state.terms.length ? undefined : (
+            <>
+              <b>No cluster variables.</b>Expressions read them as camunda.vars.cluster.NAME.
+            </>
+          )
+        }
+        columns={[
+          { header: 'Name', sort: 'name', className: 'truncate', cell: (v) => <b>{v.name}</b> },
+          { header: 'Value', className: 'mono truncate fill', cell: (v) => <span title={v.value}>{v.value}</span> },
+          { header: 'Kind', cell: (v) => kindLabels[v.kind] },
+          {
+            header: 'Metadata',
+            className: 'truncate',
+            cell: (v) => <span title={describeMetadata(v)}>{describeMetadata(v)}</span>,
+          },
+          { header: 'Scope', sort: 'tenantId', cell: (v) => v.tenantId ?? 'Global' },
+          (canEdit || canDelete) && {
+            header: 'Actions',
+            className: 'num',
+            cell: (v) => (
+              <RowActions name={v.name} onEdit={canEdit && (() => edit(v))} onDelete={canDelete && (() => remove(v))} />
+            ),
+          },
+        ]}
+      />
+      {edited && <VariableDialog initial={edited} onClose={() => edit(undefined)} />}
+    </AdminSection>
+  )
+}
+
+// parseField parses the text of an input and names the input in the error.
+function parseField<T>(name: string, text: string, parse: (text: string) => T) {
+  try {
+    return parse(text)
+  } catch (failure) {
+    throw new Error(`The ${name} is invalid. ${(failure as Error).message}`)
+  }
+}
+
+function VariableDialog({ initial, onClose }: { initial: Partial<Variable>; onClose: () => void }) {
+  const exists = !!initial.name
+  const [kind, setKind] = useState(initial.kind ?? 'JSON')
+  const [tenantId, setTenantId] = useState(initial.tenantId ?? '')
+  const scopes = exists ? [tenantId] : ['', ...tenants().map((t) => t.id)]
+  const save = (values: Record<string, string>) => {
+    const name = initial.name ?? values.variable
+    const body = {
+      value: parseField('value', values.value, (text) => parseJson(text)),
+      metadata: parseField('metadata', values.metadata, parseVariables) as Variable['metadata'],
+    }
+    if (exists)
+      return tenantId
+        ? callApi('updateTenantClusterVariable', { path: { tenantId, name }, body })
+        : callApi('updateGlobalClusterVariable', { path: { name }, body })
+    return tenantId
+      ? callApi('createTenantClusterVariable', { path: { tenantId }, body: { ...body, name, kind } })
+      : callApi('createGlobalClusterVariable', { body: { ...body, name, kind } })
+  }
+  return (
+    <FormDialog title={initial.name ?? 'Add a variable'} success="Variable saved." onSubmit={save} onClose={onClose}>
+      {!exists && <InputField label="Name" name="variable" />}
+      <div className="field-grid">
+        <SelectField
+          label="Kind"
+          value={kind}
+          options={enums.ClusterVariableKindEnum.map((k) => [k, kindLabels[k]])}
+          onChange={setKind}
+          disabled={exists}
+        />
+        <SelectField
+          label="Scope"
+          value={tenantId}
+          options={scopes.map((id) => [id, id ? `Tenant ${id}` : 'Global'])}
+          onChange={setTenantId}
+          disabled={exists}
+        />
       </div>
-      <div className="card">
-        {results && !results.items.length ? (
-          <p className="empty">
-            <b>No cluster variables.</b>Expressions read them as camunda.vars.cluster.NAME.
-          </p>
-        ) : (
-          <table className="grid">
-            <thead>
-              <tr>
-                <th>Name</th>
-                <th>Value</th>
-                <th>Scope</th>
-                <th>
-                  <span className="faint">Actions</span>
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {results?.items.map((v) => (
-                <tr key={`${v.scope} ${v.tenantId} ${v.name}`}>
-                  <td className="truncate">
-                    <b>{v.name}</b>
-                  </td>
-                  <td className="mono truncate">{v.value}</td>
-                  <td>{v.scope === 'GLOBAL' ? 'Global' : v.tenantId}</td>
-                  <td className="num">
-                    {v.scope === 'GLOBAL' && can('updateGlobalClusterVariable', 'deleteGlobalClusterVariable') && (
-                      <>
-                        <button
-                          className="btn small"
-                          onClick={() => edit({ name: v.name, value: v.value, exists: true })}
-                        >
-                          Edit
-                        </button>{' '}
-                        <button className="btn small danger" onClick={() => remove(v.name)}>
-                          Delete
-                        </button>
-                      </>
-                    )}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )}
-      </div>
-      {edited && (
-        <Dialog title={edited.exists ? edited.name : 'Add a variable'} onClose={() => edit(undefined)}>
-          <form
-            className="form"
-            onSubmit={(e) => {
-              e.preventDefault()
-              save.mutate()
-            }}
-          >
-            {!edited.exists && (
-              <label className="field">
-                <span>Name</span>
-                <input
-                  className="input"
-                  required
-                  autoFocus
-                  value={edited.name}
-                  onInput={(e) => edit({ ...edited, name: e.currentTarget.value })}
-                />
-              </label>
-            )}
-            <label className="field">
-              <span>Value, as JSON</span>
-              <textarea
-                className="input mono"
-                rows={6}
-                spellCheck={false}
-                value={edited.value}
-                onInput={(e) => edit({ ...edited, value: e.currentTarget.value })}
-              />
-            </label>
-            <div className="dialog-actions">
-              <button className="btn primary" type="submit" disabled={save.isPending}>
-                Save
-              </button>
-              <button className="btn" type="button" onClick={() => edit(undefined)}>
-                Cancel
-              </button>
-            </div>
-          </form>
-        </Dialog>
-      )}
-    </section>
+      <label className="field">
+        <span>Value, as JSON</span>
+        <textarea
+          className="input mono"
+          name="value"
+          rows={5}
+          spellCheck={false}
+          defaultValue={initial.value ?? '""'}
+        />
+      </label>
+      <label className="field">
+        <span>Metadata, as a JSON object</span>
+        <textarea
+          className="input mono"
+          name="metadata"
+          rows={4}
+          spellCheck={false}
+          defaultValue={toJson(initial.metadata ?? {}, 2)}
+        />
+      </label>
+    </FormDialog>
   )
 }

@@ -1,0 +1,54 @@
+import type { ReactNode } from 'react'
+import { Link } from 'wouter'
+import { usePageTitle } from '../../lib/page-title'
+
+interface AdminSectionProps {
+  title: string
+  actions?: ReactNode
+  scrolls?: boolean // the page scrolls as a whole, instead of its list
+  children: ReactNode
+}
+
+// AdminSection is the content of an admin page below its title row.
+export function AdminSection({ title, actions, scrolls, children }: AdminSectionProps) {
+  usePageTitle(title)
+  return (
+    <div className={scrolls ? 'admin-section' : 'admin-section fills-page'}>
+      <div className="flex-row title">
+        <h1 className="truncate">{title}</h1>
+        {actions}
+      </div>
+      {children}
+    </div>
+  )
+}
+
+// OptionalLink shows plain text if there is no page that the user can open.
+export const OptionalLink = ({ href, children }: { href?: string | false | null; children: ReactNode }) =>
+  href ? (
+    <Link className="link" href={href}>
+      {children}
+    </Link>
+  ) : (
+    children
+  )
+
+// RowActions shows the buttons of the actions that are given. name identifies the row for screen readers.
+export const RowActions = ({
+  name,
+  onEdit,
+  onDelete,
+}: { name: string } & Record<'onEdit' | 'onDelete', false | (() => void)>) => (
+  <>
+    {onEdit && (
+      <button className="btn small" aria-label={`Edit ${name}`} onClick={onEdit}>
+        Edit
+      </button>
+    )}{' '}
+    {onDelete && (
+      <button className="btn small danger" aria-label={`Delete ${name}`} onClick={onDelete}>
+        Delete
+      </button>
+    )}
+  </>
+)
