@@ -50,9 +50,33 @@ step is retried. A job without retries gets one.
 ` + batchHelp,
 		example: "  tutti resolve 2251799813685290\n  tutti retry --process payment --error 503",
 		run: func(ctx context.Context, s *session, args []string) error {
-			return batch.apply(ctx, s, resolveAction, args, func(key string) error { return resolveByKey(ctx, s, key) }, nil)
+			return batch.apply(ctx, s, resolveAction, args, func(key string) error { return resolveByKey(ctx, s, key) },
+				func(_ *batchAction, filter *instanceFilter) error { return selectOwnIncidents(ctx, s, filter) })
 		},
 	}}
+}
+
+// selectOwnIncidents excludes and reports the instances that have incidents only in child instances. They match
+// hasIncident, but a batch operation does not resolve those incidents through the parent.
+func selectOwnIncidents(ctx context.Context, s *session, filter *instanceFilter) error {
+	if !filter.ErrorMessage.IsZero() {
+		return nil
+	}
+	withParents := filter.ProcessInstanceFilter
+	filter.ErrorMessage = client.Like("*") // matches only an instance's own incidents
+	if s.dryRun {
+		return nil
+	}
+	all, err := countInstances(ctx, s, withParents)
+	if err != nil {
+		return err
+	}
+	own, err := countInstances(ctx, s, filter.ProcessInstanceFilter)
+	if err == nil && all > own {
+		s.logf("Skipping %s with incidents only in child instances. Those are resolved only if the child matches too.",
+			countOf(int(all-own), "process instance"))
+	}
+	return err
 }
 
 // resolveByKey resolves the incident with the given key, or all incidents of the process instance with that key.
