@@ -11,8 +11,8 @@ import (
 // ignoredExtensionRule reports the BPMN parser's warnings about extensions that have no effect.
 var ignoredExtensionRule = Rule{
 	Name: "ignored-extension", Title: "Every extension has an effect",
-	Description: `The engine ignores zeebe: elements and attributes that are unknown or misplaced, and the extensions of other
-engines such as Camunda 7 and Flowable. It treats a JUEL expression such as ${name} as literal text.
+	Description: `The engine ignores zeebe: elements and attributes that are unknown or misplaced, and the extensions
+of other engines such as Camunda 7 and Flowable. It treats a JUEL expression such as ${name} as literal text.
 
 Correct the spelling, convert the extension or expression, or remove it.`,
 }

@@ -2,7 +2,7 @@
 //
 // Each process is described once, in processes.go. The description yields both the BPMN model and the actions that run
 // an instance. Seed plans all actions, sorts them by time and executes them one by one with the clock pinned. Apart
-// from the time at which the history ends, every run produces the same data.
+// from keys and the time at which the history ends, every run produces the same data.
 package history
 
 import (

@@ -58,7 +58,7 @@ var order = &process{
 	idPrefix: "ORD", medianAmount: 120,
 	choices: map[string][]any{
 		"channel": {"web", "web", "app", "phone"},
-		"items":   {[]string{"desk lamp"}, []string{"chair", "cushion"}, []string{"shelf", "brackets", "screws"}},
+		"items":   {[]string{"desk lamp"}, []string{"chair", "cushion"}, []string{"mirror", "brackets", "screws"}},
 	},
 	steps: []step{
 		{kind: callActivity, name: "Collect payment", child: payment},
