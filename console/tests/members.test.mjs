@@ -59,3 +59,13 @@ test('deletes each entity after confirmation', async () => {
     await cell(id).waitFor({ state: 'detached' })
   }
 })
+
+test('built-in entries offer no change, and a tenant that is inherited twice counts once', async () => {
+  await s.post('/users', { username: 'ina.berg@example.com', password: 'long-enough-1' })
+  for (const role of ['rpa', 'task-worker']) await s.call('PUT', `/roles/${role}/users/ina.berg@example.com`)
+  await s.open('/admin/users/ina.berg%40example.com')
+  await s.page.getByText('1 tenant', { exact: true }).waitFor()
+  await s.page.getByRole('row', { name: 'through role rpa' }).getByRole('link').click()
+  await s.page.getByRole('row', { name: 'task-worker built in' }).waitFor()
+  assert.equal(await s.page.getByRole('button', { name: /^(Edit|Delete|Remove)/ }).count(), 0)
+})

@@ -13,6 +13,7 @@ export interface Catalog {
   permissions: Record<ResourceType, Permission[]>
   properties: Record<ResourceType, string[] | null>
   builtIn: Partial<Record<IdentityType | 'AUTHORIZATION', string[]>>
+  defaultTenantRoles: string[] // cannot be removed from the default tenant
 }
 
 export const useCatalog = () =>

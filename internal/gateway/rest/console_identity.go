@@ -43,6 +43,8 @@ type identityCatalog struct {
 	Permissions map[identity.Resource][]identity.Permission `json:"permissions"`
 	Properties  map[identity.Resource][]string              `json:"properties"`
 	BuiltIn     map[identity.Type][]string                  `json:"builtIn"` // IDs or keys
+
+	DefaultTenantRoles []string `json:"defaultTenantRoles"` // cannot be removed from the default tenant
 }
 
 func newIdentityCatalog() identityCatalog {
@@ -56,6 +58,9 @@ func newIdentityCatalog() identityCatalog {
 	}
 	for role := range identity.Defaults().Containers(identity.TypeRole) {
 		c.BuiltIn[role.Type] = append(c.BuiltIn[role.Type], role.ID)
+		if len(identity.Defaults().MemberOf(role.Ref, identity.TypeTenant)) > 0 {
+			c.DefaultTenantRoles = append(c.DefaultTenantRoles, role.ID)
+		}
 	}
 	for a := range identity.Defaults().Authorizations() {
 		c.BuiltIn["AUTHORIZATION"] = append(c.BuiltIn["AUTHORIZATION"], strconv.FormatInt(a.Key, 10))

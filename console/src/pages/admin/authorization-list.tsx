@@ -44,6 +44,11 @@ export function AuthorizationList({ filter, filterError, toolbar, hidesOwner }: 
   })
   const catalog = useCatalog()
   const [edited, edit] = useState<Partial<Authorization>>()
+  const summarizePermissions = (a: Authorization) => {
+    const count = a.permissionTypes.length
+    const isAll = count > 4 && count === catalog.data?.permissions[a.resourceType].length
+    return isAll ? <span title={describePermissions(a)}>all {count} permissions</span> : describePermissions(a)
+  }
   const actionsOf = (a: Authorization) =>
     catalog.data?.builtIn.AUTHORIZATION?.includes(a.authorizationKey) ? (
       <span className="faint">built in</span>
@@ -87,7 +92,7 @@ export function AuthorizationList({ filter, filterError, toolbar, hidesOwner }: 
           !hidesOwner && { header: 'Owner type', sort: 'ownerType', cell: (a) => formatEnum(a.ownerType) },
           { header: 'Resource type', sort: 'resourceType', cell: (a) => <b>{resourceLabels[a.resourceType]}</b> },
           { header: 'Applies to', sort: 'resourceId', cell: describeScope },
-          { header: 'Permissions', className: 'fill wraps', cell: describePermissions },
+          { header: 'Permissions', className: 'fill wraps', cell: summarizePermissions },
           (can('updateAuthorization') || can('deleteAuthorization')) && {
             header: 'Actions',
             className: 'num',

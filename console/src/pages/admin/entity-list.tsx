@@ -65,10 +65,10 @@ export function EntityList({ kind }: { kind: EntityKind }) {
               </Link>
             ),
           },
-          ...kind.fields.map(({ name, label }, i) => ({
+          ...kind.fields.map(({ name, label }) => ({
             header: label,
             sort: name === 'description' ? undefined : name,
-            className: i === kind.fields.length - 1 ? 'truncate fill' : 'truncate',
+            className: name === 'description' ? 'truncate fill' : 'truncate',
             cell: (e: Entity) => e[name],
           })),
         ]}

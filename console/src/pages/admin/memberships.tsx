@@ -1,6 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
-import { type ContainerType, fetchMemberships, type IdentityType, type Membership } from '../../api/identity'
+import { useEffect, useRef, useState } from 'react'
+import {
+  type ContainerType,
+  fetchMemberships,
+  type IdentityType,
+  type Membership,
+  useCatalog,
+} from '../../api/identity'
 import { completeList, type List, useList } from '../../api/list'
 import { useCommand } from '../../api/query'
 import { can } from '../../api/server-info'
@@ -44,6 +50,11 @@ export function Memberships({ type, id }: { type: IdentityType; id: string }) {
     queryKey: ['live', 'memberships', type, id],
     queryFn: ({ signal }) => fetchMemberships(type, id, signal),
   })
+  // listOf has a row for each source of a membership, and counts each group, role or tenant once.
+  const listOf = (container: ContainerType) => {
+    const items = query.data?.items.filter((m) => m.type === container).sort((a, b) => a.id.localeCompare(b.id))
+    return { ...completeList(query, items), data: items && { totalItems: new Set(items.map((m) => m.id)).size } }
+  }
   const containers = (Object.keys(memberTypes) as ContainerType[]).filter((c) => memberTypes[c].includes(type))
   return (
     <>
@@ -56,17 +67,7 @@ export function Memberships({ type, id }: { type: IdentityType; id: string }) {
       )}
       <div className="members">
         {containers.map((c) => (
-          <MembershipCard
-            key={c}
-            container={c}
-            member={type}
-            listed={c}
-            pageId={id}
-            list={completeList(
-              query,
-              query.data?.items.filter((m) => m.type === c),
-            )}
-          />
+          <MembershipCard key={c} container={c} member={type} listed={c} pageId={id} list={listOf(c)} />
         ))}
       </div>
     </>
@@ -85,6 +86,13 @@ function MembershipCard({ container, member, listed, pageId, list }: MembershipC
   const operations = membershipOperations(container, member)
   const noun = formatEnum(listed)
   const [formKey, setFormKey] = useState(0) // a new key clears the input
+  const card = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (formKey && document.activeElement === document.body) card.current?.querySelector('input')?.focus()
+  }, [formKey])
+  const catalog = useCatalog().data
+  const isBuiltIn = ({ tenantId, roleId }: Record<string, string>) =>
+    catalog?.builtIn.TENANT?.includes(tenantId) && catalog.defaultTenantRoles.includes(roleId)
   const pathOf = (id: string) => ({
     [idFields[listed === member ? container : member]]: pageId,
     [idFields[listed]]: id,
@@ -107,7 +115,7 @@ function MembershipCard({ container, member, listed, pageId, list }: MembershipC
     if (id && !add.isPending) add.mutate(id)
   }
   return (
-    <div className="card">
+    <div className="card" ref={card}>
       {can(operations.add) && (
         <form
           className="flex-row"
@@ -148,15 +156,17 @@ function MembershipCard({ container, member, listed, pageId, list }: MembershipC
             cell: (m) =>
               m.viaType
                 ? `through ${formatEnum(m.viaType)} ${m.viaId}`
-                : can(operations.remove) && (
-                    <button
-                      className="btn small plain"
-                      aria-label={`Remove ${m.id}`}
-                      onClick={() => remove(pathOf(m.id))}
-                    >
-                      Remove
-                    </button>
-                  ),
+                : isBuiltIn(pathOf(m.id))
+                  ? 'built in'
+                  : can(operations.remove) && (
+                      <button
+                        className="btn small plain"
+                        aria-label={`Remove ${m.id}`}
+                        onClick={() => remove(pathOf(m.id))}
+                      >
+                        Remove
+                      </button>
+                    ),
           },
         ]}
       />
