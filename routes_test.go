@@ -20,6 +20,16 @@ import (
 var openRoutes = []string{"/", "GET /{$}", "GET /v2/openapi.json", "GET /setup", "POST /setup", "GET /console/login",
 	"POST /console/login", "POST /login", "POST /console/logout", "POST /logout"}
 
+// mountedRoutes are assembled from a prefix, so that routes cannot find them.
+var mountedRoutes = []string{"POST /console/tasks/details", "POST /console/tasks/definition",
+	"GET /console/saved-filters", "GET /console/permissions", "GET /console/nodes"}
+
+// routePrefixes completes the relative routes of some files.
+var routePrefixes = map[string]string{
+	"console_statistics.go": "POST /console/statistics",
+	"console_identity.go":   "/console/identity",
+}
+
 // routes extracts all paths from the mux patterns and switch cases in the gateway's source.
 func routes(t *testing.T) (all []string) {
 	pattern := regexp.MustCompile(`^(GET |POST |PUT |PATCH |DELETE )?/[^ ]*$`)
@@ -37,7 +47,7 @@ func routes(t *testing.T) (all []string) {
 		note := func(e ast.Expr) {
 			if text, ok := e.(*ast.BasicLit); ok && text.Kind == token.STRING {
 				if route, _ := strconv.Unquote(text.Value); pattern.MatchString(route) {
-					all = append(all, route)
+					all = append(all, strings.Replace(route, "/", routePrefixes[filepath.Base(path)]+"/", 1))
 				}
 			}
 		}
@@ -82,7 +92,7 @@ func TestEveryRouteRequiresAuthentication(t *testing.T) {
 		return w.Code
 	}
 	checked := 0
-	for _, route := range routes(t) {
+	for _, route := range append(routes(t), mountedRoutes...) {
 		open := false
 		for _, o := range openRoutes {
 			open = open || o == route

@@ -72,6 +72,9 @@ func callByName(t *testing.T, c *Client, name string, opts ...CallOption) error 
 		args = append(args, reflect.ValueOf(o))
 	}
 	results := method.Call(args)
+	if download, ok := results[0].Interface().(*Download); ok && download != nil {
+		download.Close()
+	}
 	err, _ := results[len(results)-1].Interface().(error)
 	return err
 }
@@ -209,6 +212,8 @@ var predicateStatus = map[string]int{
 	"IsUnauthorized":         401,
 	"IsForbidden":            403,
 	"IsNotFound":             404,
+	"IsNotAcceptable":        406,
+	"IsBadGateway":           502,
 	"IsConflict":             409,
 	"IsUnsupportedMediaType": 415,
 	"IsInternal":             500,
@@ -251,9 +256,6 @@ func TestEveryOperationDecodesSuccess(t *testing.T) {
 	t.Cleanup(server.Close)
 	c := newTestClient(t, server.URL)
 	for _, op := range operations {
-		if op.id == "getDocument" {
-			continue // covered by TestDocumentsStream
-		}
 		if err := callByName(t, c, methodName(op)); err != nil {
 			t.Errorf("%s: %v", op.id, err)
 		}
