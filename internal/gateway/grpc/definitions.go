@@ -226,6 +226,7 @@ func (g *Gateway) Topology(ctx context.Context, _ *protocol.TopologyRequest) (*p
 		ClusterId:         t.ClusterID.Or(""),
 	}
 	for _, b := range t.Brokers {
+		//nolint:staticcheck // older clients read the node id
 		broker := &protocol.BrokerInfo{NodeId: int32(b.NodeID), Host: b.Host, Port: int32(b.Port), Version: b.Version,
 			BrokerId: b.BrokerID}
 		for _, p := range b.Partitions {
