@@ -65,7 +65,7 @@ test-servers: ## Install SeaweedFS (needs micromamba) and Azurite (needs npm) in
 bench: build ## Benchmark a temporary server and print the result as JSON
 	@exec bin/tutti bench --spawn $(ARGS)
 
-# Which searches to measure: Distributions, Typical or Fields; empty for all. The database stays in MILLION.
+# Which searches to measure: Distributions, Typical, Console or Fields; empty for all. The database stays in MILLION.
 SEARCHES ?=
 MILLION  ?= bin/million
 

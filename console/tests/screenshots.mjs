@@ -1,11 +1,10 @@
 // Takes the screenshots for the documentation. Usage: screenshots.mjs DIRECTORY.
 import { chromium } from 'playwright-core'
-import { browser, sandbox, serve } from './harness.mjs'
+import { browser, sandbox, serve, withHistory } from './harness.mjs'
 import { seedCluster } from './seed.mjs'
 
 const directory = process.argv[2]
-const { url, stop } = await serve()
-await seedCluster(url)
+const { url, stop } = await serve(...withHistory)
 const find = async (what, filter) => {
   const response = await fetch(`${url}/v2/${what}/search`, {
     method: 'POST',
@@ -14,10 +13,8 @@ const find = async (what, filter) => {
   })
   return (await response.json()).items
 }
-const restocked = new Set((await find('element-instances', { elementId: 'restock' })).map((e) => e.processInstanceKey))
-const incidents = await find('incidents', { processDefinitionId: 'order-fulfilment', state: 'ACTIVE' })
-const stopped = incidents.find((i) => restocked.has(i.processInstanceKey)) ?? incidents[0] // prefers a longer history
-const [task] = await find('user-tasks', { elementId: 'pack-order', state: 'CREATED' })
+const [stopped] = await find('incidents', { processDefinitionId: 'order-fulfillment', state: 'ACTIVE' })
+const [task] = await find('user-tasks', { elementId: 'approve-expense', assignee: 'maria', state: 'CREATED' })
 
 const b = await chromium.launch({ executablePath: browser(), args: sandbox() })
 const page = await b.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-GB' })
@@ -28,16 +25,16 @@ const take = async (name, path, ready) => {
   await page.screenshot({ path: `${directory}/${name}.png` })
 }
 await take('dashboard', '/', 'open incidents')
-await take('process', '/processes/order-fulfilment?show=time', 'Duration by element')
+await take('process', '/processes/order-fulfillment?show=time', 'Duration by element')
 await take('instance', `/instances/${stopped.processInstanceKey}`, 'Retry')
-await fetch(`${url}/v2/user-tasks/${task.userTaskKey}/assignment`, {
-  method: 'POST',
-  headers: { 'Content-Type': 'application/json' },
-  body: '{"assignee": "Ines Moreau"}',
-})
-await page.evaluate(() => localStorage.setItem('me', 'Ines Moreau'))
-await take('task', `/tasks/${task.userTaskKey}`, 'What goes in')
-await page.goto(`${url}/models/order-fulfilment`)
+await page.evaluate(() => localStorage.setItem('me', 'maria'))
+await take('task', `/tasks/${task.userTaskKey}`, 'submitted by')
+await stop()
+
+// The simulation needs no history, and shows a model with parallel branches.
+const example = await serve()
+await seedCluster(example.url)
+await page.goto(`${example.url}/models/order-fulfilment`)
 await page.getByRole('button', { name: 'Simulate' }).click()
 await page
   .getByLabel('Variables, as JSON')
@@ -57,4 +54,4 @@ for (const [step, response] of [
 await page.waitForTimeout(800)
 await page.screenshot({ path: `${directory}/simulation.png` })
 await b.close()
-stop()
+example.stop()

@@ -11,7 +11,8 @@ export const canRetryAll = () => can('resolveIncidentsBatchOperation')
 
 // confirmRetryAll counts the matching instances that have incidents and, after confirmation, starts a batch operation.
 export function confirmRetryAll(instances: InstanceFilter, noun = 'instance', onStarted?: () => void) {
-  const filter: InstanceFilter = { ...instances, state: 'ACTIVE', hasIncident: true }
+  // hasIncident also matches the parents of failing instances, which have no incident of their own to retry.
+  const filter: InstanceFilter = { errorMessage: { $exists: true }, ...instances, state: 'ACTIVE', hasIncident: true }
   confirmAction({
     noun,
     count: () => countMatches('searchProcessInstances', filter),
@@ -19,6 +20,7 @@ export function confirmRetryAll(instances: InstanceFilter, noun = 'instance', on
       action: `Retry ${target}`,
       effect:
         `Every open incident in ${target} is retried once, whatever its error message. ` +
+        'Incidents in child instances are retried only if those instances are selected. ' +
         'The batch operation continues if you close this page.',
       success: `Retrying ${target}.`,
       async run() {

@@ -57,6 +57,8 @@ export function Simulation({ file, model, onMarkers, onClose }: SimulationProps)
       s.callApi('searchMessageSubscriptions', { body: { filter: { ...filter, messageSubscriptionState: 'CREATED' } } }),
       s.callApi('searchIncidents', { body: { filter: { ...filter, state: 'ACTIVE' } } }),
     ])
+    if ([elements, jobs, tasks, subscriptions, incidents].some((r) => r.page.totalItems > r.items.length))
+      notify('This simulation is too large to show completely. Start it with smaller collections.', 'error')
     const elementInstances = elements.items.filter((e) => e.type !== 'PROCESS')
     setSnapshot({
       instance,
