@@ -36,16 +36,25 @@ func CorrelationPartition(correlationKey string, partitions int32) int32 {
 
 // openMessage subscribes n to a message.
 func (ss *Subscriptions) openMessage(n *Node, c *EventSpec, businessID string) {
-	s := &state.ProcessSub{Key: ss.tx.NewKey(), Instance: n.Instance.Key, Element: int32(c.el.Index), Name: c.name,
+	ss.openWithNewKey(n, &state.ProcessSub{Instance: n.Instance.Key, Element: int32(c.el.Index), Name: c.name,
 		CorrelationKey: c.key, Partition: ss.partitionOf(c.key), Interrupting: TriggersOnce(n.Element, c.el),
-		State: "CREATED", UpdatedAt: ss.tx.now, BusinessID: businessID}
+		BusinessID: businessID})
+}
+
+// openWithNewKey opens a new or closed message subscription of n on both partitions.
+func (ss *Subscriptions) openWithNewKey(n *Node, s *state.ProcessSub) {
+	s.Key, s.State, s.UpdatedAt = ss.tx.NewKey(), "CREATED", ss.tx.now
+	var after int64
+	if s.Moved { // the messages that s has received are marked as correlated only to its former process id
+		after = s.LastMessage
+	}
 	ss.tx.State.Subscriptions.PutProcessSub(s)
 	ss.Emit(n, s, "CREATED")
 	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &openSubscription{
 		state.MessageSub{
 			Key:            s.Key,
-			Name:           c.name,
-			CorrelationKey: c.key,
+			Name:           s.Name,
+			CorrelationKey: s.CorrelationKey,
 			Tenant:         n.Model.Definition.TenantID,
 			ProcessID:      n.Model.Definition.ID,
 			Process:        n.Instance.Process,
@@ -54,6 +63,8 @@ func (ss *Subscriptions) openMessage(n *Node, c *EventSpec, businessID string) {
 			Interrupting:   s.Interrupting,
 			Partition:      ss.tx.engine.opts.Partition,
 			BusinessID:     s.BusinessID,
+			After:          after,
+			Moved:          s.Moved,
 		},
 	})
 }
@@ -212,7 +223,7 @@ func (m *delivery) Handle(tx *Tx, from int32) {
 	if s.Interrupting { // the response deletes it on the message's partition
 		tx.State.Subscriptions.DeleteProcessSub(s)
 	} else {
-		s.State, s.UpdatedAt = "CORRELATED", tx.now
+		s.State, s.UpdatedAt, s.LastMessage = "CORRELATED", tx.now, max(s.LastMessage, m.Message)
 		tx.State.Subscriptions.PutProcessSub(s)
 	}
 	tx.Subscriptions.Emit(n, s, "CORRELATED")

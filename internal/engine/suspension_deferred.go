@@ -110,8 +110,7 @@ func (su *Suspensions) deferSubscription(n *Node, s *state.ProcessSub) bool {
 // are still in flight for the old one cannot affect it.
 func (su *Suspensions) reopenSubscription(n *Node, element int32) {
 	if s := su.tx.State.Subscriptions.ProcessSub(n.Instance.Key, element); s != nil && s.State == StateDeleted {
-		spec := EventSpec{el: n.Model.Process.Elements[element], name: s.Name, key: s.CorrelationKey}
-		su.tx.Subscriptions.openMessage(n, &spec, s.BusinessID)
+		su.tx.Subscriptions.openWithNewKey(n, s)
 	}
 }
 

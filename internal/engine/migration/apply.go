@@ -158,6 +158,7 @@ func (m *plan) moveEvents(move *instanceMove) {
 		to := move.events[n.Model.Process.Elements[s.Element]]
 		s.Element, s.Interrupting = int32(to.Index), engine.TriggersOnce(move.target, to)
 		s.State, s.UpdatedAt = "CREATED", m.tx.Now()
+		s.Moved = s.Moved || m.from.Definition.ID != m.to.Definition.ID
 		m.tx.State.Subscriptions.PutProcessSub(s)
 		m.tx.Subscriptions.Emit(&engine.Node{Instance: n.Instance, Element: move.target, Model: m.to}, s, "CREATED")
 		m.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &engine.MoveSubscription{

@@ -164,6 +164,8 @@ type ProcessSub struct {
 	State          string // CREATED or CORRELATED; DELETED while a suspension has closed it
 	UpdatedAt      int64
 	BusinessID     string // see MessageSub
+	LastMessage    int64  // highest key of the messages received so far
+	Moved          bool   // see MessageSub
 }
 
 // Fields implements codec.Fields.
@@ -178,6 +180,8 @@ func (s *ProcessSub) Fields(c *codec.Codec) {
 	c.String(&s.State)
 	c.Int64(&s.UpdatedAt)
 	c.String(&s.BusinessID)
+	c.Int64(&s.LastMessage)
+	c.Bool(&s.Moved)
 }
 
 func (ss *Subscriptions) processSubKey(instance int64, element int32) []byte {
