@@ -2,6 +2,7 @@ package grpc_test
 
 import (
 	"context"
+	"fmt"
 	"testing"
 
 	"google.golang.org/grpc"
@@ -53,4 +54,37 @@ func TestPriorityLeaseAndBusinessID(t *testing.T) {
 	if b := must[*protocol.TopologyResponse](t)(s.Topology(ctx, &protocol.TopologyRequest{})).Brokers[0]; b.BrokerId != "0" {
 		t.Errorf("the broker is %v", b)
 	}
+}
+
+func TestStreamSkipsSuspendedInstanceUntilResumption(t *testing.T) {
+	s := open(t, tutti.Options{})
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s.deploy("picking.bpmn")
+	suspended := s.start("picking", "")
+	change := func(operation string) {
+		t.Helper()
+		if got := s.rest("POST", fmt.Sprintf("/process-instances/%d/%s", suspended, operation), "{}"); got.Code != 204 {
+			t.Fatalf("%s: %d %s", operation, got.Code, got.Body)
+		}
+	}
+	change("suspension")
+	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ctx,
+		&protocol.StreamActivatedJobsRequest{Type: "take", Timeout: 60_000, WithLease: true}))
+	receive := func(instance int64) *protocol.CompleteJobRequest {
+		t.Helper()
+		j := must[*protocol.ActivatedJob](t)(stream.Recv())
+		if j.ProcessInstanceKey != instance {
+			t.Fatalf("got a job of instance %d, want %d", j.ProcessInstanceKey, instance)
+		}
+		return &protocol.CompleteJobRequest{JobKey: j.Key, JobLeaseToken: j.JobLeaseToken}
+	}
+	receive(s.start("picking", ""))
+	change("resumption")
+	completion := receive(suspended)
+	change("suspension")
+	_, err := s.CompleteJob(ctx, completion)
+	expectStatus(t, err, codes.FailedPrecondition, "is suspended")
+	change("resumption")
+	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx, completion))
 }

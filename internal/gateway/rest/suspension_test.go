@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/internal/cluster"
@@ -134,4 +135,23 @@ func TestWorkerDoesNotFailTheJobOfASuspendedInstance(t *testing.T) {
 			t.Errorf("the worker ended with %v and %+v", err, w.Stats())
 		}
 	}
+}
+
+func TestTaskUpdateThatTimedOutFinishesAfterResumption(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deployProcess("p", "", `<userTask id="a"><extensionElements><zeebe:userTask/><zeebe:taskListeners>
+		<zeebe:taskListener eventType="updating" type="check"/></zeebe:taskListeners></extensionElements></userTask>`)
+	instance := s.start("p", `{}`)
+	task, updated := s.taskOf(instance), make(chan testResponse, 1)
+	brief := s.withOptions(APIOptions{RequestTimeout: 500 * time.Millisecond})
+	go func() { updated <- brief.send("PATCH", "/user-tasks/"+task, `{"changeset":{"priority":9}}`) }()
+	job := s.must("POST", "/jobs/activation", `{"type":"check","timeout":600000,"maxJobsToActivate":1}`)
+	expand := strings.NewReplacer("JOB", job.text("jobs", 0, "jobKey"), "TASK", task).Replace
+	s.changeInstance(instance, "suspension")
+	s.runScript(expand(`POST /jobs/JOB/completion {} -> 409 is suspended`))
+	s.expect(<-updated, 504)
+	s.changeInstance(instance, "resumption")
+	s.runScript(expand(`GET /user-tasks/TASK -> 200 "state":"UPDATING"
+		POST /jobs/JOB/completion {} -> 204
+		GET /user-tasks/TASK -> 200 "priority":9`))
 }
