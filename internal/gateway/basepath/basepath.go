@@ -60,9 +60,29 @@ func Handler(contextPath string, proxies []netip.Prefix, next http.Handler) http
 				handler = http.RedirectHandler(prefix+"/", http.StatusFound)
 			}
 		}
+		if strings.Contains(r.URL.Path, "//") || strings.Contains(r.URL.Path, "/.") {
+			w = cleanPathWriter{w, prefix}
+		}
 		handler.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), contextKey{}, prefix)))
 	})
 }
+
+// cleanPathWriter adds the prefix to the 307 with which http.ServeMux removes empty and dot segments from a path.
+// Without it, the client would repeat its request, with credentials, to another application on the same host.
+type cleanPathWriter struct {
+	http.ResponseWriter
+	prefix string
+}
+
+func (w cleanPathWriter) WriteHeader(status int) {
+	if to := w.Header().Get("Location"); status == http.StatusTemporaryRedirect && strings.HasPrefix(to, "/") {
+		w.Header().Set("Location", w.prefix+to)
+	}
+	w.ResponseWriter.WriteHeader(status)
+}
+
+// Unwrap lets http.ResponseController reach the connection.
+func (w cleanPathWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 func forwardedPrefix(r *http.Request, proxies []netip.Prefix) (string, error) {
 	peer, _ := netip.ParseAddrPort(r.RemoteAddr)

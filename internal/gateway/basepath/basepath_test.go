@@ -35,3 +35,19 @@ func TestHandler(t *testing.T) {
 		}
 	}
 }
+
+func TestRedirectToCleanPathKeepsPrefix(t *testing.T) {
+	mux := http.NewServeMux()
+	mux.Handle("/", http.NotFoundHandler())
+	for path, want := range map[string]string{
+		"/tutti//v2/topology?a=1": "/tutti/v2/topology?a=1",
+		"/tutti/../other":         "/tutti/other",
+		"/v2//topology":           "/v2/topology",
+	} {
+		w := httptest.NewRecorder()
+		Handler("/tutti", nil, Handler("/tutti", nil, mux)).ServeHTTP(w, httptest.NewRequest("POST", path, nil))
+		if got := w.Header().Get("Location"); got != want {
+			t.Errorf("%s redirects to %q, want %q", path, got, want)
+		}
+	}
+}
