@@ -7,7 +7,7 @@ const client = new zeebe.ZBClient(address, { useTLS: false, loglevel: 'NONE', lo
 
 const { clusterSize, gatewayVersion } = await client.topology();
 assert.equal(clusterSize, 1);
-assert.match(gatewayVersion, /^8\.9\./);
+assert.match(gatewayVersion, /^8\.10\./);
 const deployed = await client.deployResource({ processFilename: model });
 assert.equal(deployed.deployments[0].process.bpmnProcessId, 'parcel');
 console.log('ok topology and deployment');

@@ -21,7 +21,7 @@ const deployed = await camunda.deployResourcesFromFiles(models.map((name) => joi
 const definition = Object.fromEntries(deployed.processes.map((p) => [p.processDefinitionId, p.processDefinitionKey]));
 
 async function cluster() {
-  assert.match((await call('getTopology')).gatewayVersion, /^8\.9\./);
+  assert.match((await call('getTopology')).gatewayVersion, /^8\.10\./);
   await call('getStatus');
   await call('getLicense');
   await call('getSystemConfiguration');
