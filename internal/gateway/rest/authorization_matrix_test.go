@@ -373,9 +373,6 @@ func TestAuthorizationMatrix(t *testing.T) {
 	) {
 		for i := range contract.Operations {
 			op := &contract.Operations[i]
-			if !op.IsImplemented(m.handlers) {
-				continue
-			}
 			rule := identity.RuleOf(op.ID)
 			if !rule.Public && !rule.Authenticated && rule.Resource == "" {
 				t.Errorf("%s has no rule", op.ID)

@@ -25,7 +25,7 @@ func TestEveryOperationFailsAsListed(t *testing.T) {
 	}
 	each := func(status int, run func(op *contract.Operation)) {
 		for i := range contract.Operations {
-			if op := &contract.Operations[i]; slices.Contains(op.Statuses, status) && op.IsImplemented(NewAPI(m.server.cluster, APIOptions{}).Handlers()) {
+			if op := &contract.Operations[i]; slices.Contains(op.Statuses, status) {
 				run(op)
 			}
 		}

@@ -177,6 +177,7 @@ const contract = await (await fetch(`${process.env.CAMUNDA_REST_ADDRESS}/v2/open
 const tried = new Set([...called, 'createDeployment'].map((name) => name.toLowerCase()));
 const left = Object.values(contract.paths)
   .flatMap(Object.values)
+  .filter((o) => o['x-added-in-version'] !== '8.10') // version 9 of the SDK does not have these
   .map((o) => o.operationId)
   .filter((id) => id && !tried.has(id.toLowerCase()));
 assert.deepEqual(left, [], 'operations that were not called');
