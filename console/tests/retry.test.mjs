@@ -39,3 +39,14 @@ for (const page of ['incidents', 'instance']) {
     )
   })
 }
+
+test('a bulk retry includes a job that failed without a message', async () => {
+  const task = '<serviceTask id="t"><extensionElements><z:taskDefinition type="x"/></extensionElements></serviceTask>'
+  await s.deploy(model('no-message', task))
+  const [job] = await search('jobs', { processInstanceKey: await start('no-message') })
+  await s.post(`/jobs/${job.jobKey}/failure`, { retries: 0 })
+  await s.open('/incidents')
+  await button(/^Retry all \d/).click()
+  await runBatch(/incident-resolution/, /^Retry \d/)
+  assert.deepEqual(await search('incidents', { state: 'ACTIVE' }), [])
+})

@@ -41,6 +41,8 @@ export const causeUrl = (group: IncidentGroup) =>
 // describeCause returns the texts that name a group.
 export function describeCause(group: IncidentGroup) {
   const { title, details } = describeIncident(group.errorType, group.errorMessage)
+  const [firstLine] = details.split('\n')
+  const example = firstLine && `, such as: ${firstLine}`
   const names = [
     group.elementName || group.elementId,
     group.processName || group.processDefinitionId,
@@ -49,6 +51,6 @@ export function describeCause(group: IncidentGroup) {
   return {
     title,
     place: names.filter(Boolean).join(', '),
-    details: group.messages > 1 ? `${formatCount(group.messages)} different messages` : details.split('\n')[0],
+    details: group.messages > 1 ? `${formatCount(group.messages)} different messages${example}` : firstLine,
   }
 }

@@ -4,8 +4,8 @@ import { activeCountsByElement, useStatistics } from '../api/element-statistics'
 import { intersect } from '../api/instance-filter'
 import type { InstanceSelection } from '../api/instances'
 import { canActivate, elementName, type Model } from '../api/process-model'
-import { useCommand } from '../api/query'
-import { plural } from '../lib/format'
+import { useApi, useCommand } from '../api/query'
+import { describeMatches } from '../lib/format'
 import { type Badge, Diagram } from './diagram'
 import { Dialog } from './dialog'
 import { QueryStatus } from './query-status'
@@ -27,7 +27,15 @@ export function MoveDialog({ selection, model, noun, onClose, onDone }: MoveDial
   const activeCounts = activeCountsByElement(statistics.data)
   const countAt = (id: string) => activeCounts.get(id) ?? 0
   const badges: Badge[] = [...activeCounts].map(([elementId, count]) => ({ elementId, text: String(count) }))
-  const count = from ? countAt(from) : 0
+  // The statistics count element instances, and one process instance can have several at the same element.
+  const filter = intersect(selection.filter, { elementId: from, elementInstanceState: 'ACTIVE' })
+  const matches = useApi(
+    'searchProcessInstances',
+    { body: { filter, page: { limit: 1 } } },
+    { enabled: !!from, discardPrevious: true },
+  )
+  const count = matches.data?.page.totalItems
+  const label = describeMatches(matches.data?.page, noun)
   const click = (id: string) => {
     if (!model.types[id] || /Flow$/.test(model.types[id])) return
     if (id === from) {
@@ -40,13 +48,12 @@ export function MoveDialog({ selection, model, noun, onClose, onDone }: MoveDial
   }
   const move = useCommand(
     () => {
-      const filter = intersect(selection.filter, { elementId: from, elementInstanceState: 'ACTIVE' })
       const moveInstructions = [{ sourceElementId: from!, targetElementId: to! }]
       return callApi('modifyProcessInstancesBatchOperation', { body: { filter, moveInstructions } })
     },
     () => {
       onDone()
-      return `Moving ${plural(count, noun)} to ${elementName(model, to!)}.`
+      return `Moving ${label} to ${elementName(model, to!)}.`
     },
   )
   return (
@@ -56,11 +63,11 @@ export function MoveDialog({ selection, model, noun, onClose, onDone }: MoveDial
           'Select the source element.'
         ) : !to ? (
           <>
-            Select the target element for {plural(count, noun)} at <b>{elementName(model, from)}</b>.
+            Select the target element for {label} at <b>{elementName(model, from)}</b>.
           </>
         ) : (
           <>
-            {plural(count, noun)} {count === 1 ? 'moves' : 'move'} from <b>{elementName(model, from)}</b> to{' '}
+            {label} {count === 1 ? 'moves' : 'move'} from <b>{elementName(model, from)}</b> to{' '}
             <b>{elementName(model, to)}</b>. The source element is terminated.
           </>
         )}
@@ -76,13 +83,14 @@ export function MoveDialog({ selection, model, noun, onClose, onDone }: MoveDial
         />
       </div>
       <div className="dialog-actions">
-        <button className="btn primary" disabled={!to || move.isPending} onClick={() => move.mutate()}>
-          {to ? `Move ${plural(count, noun)}` : 'Move'}
+        <button className="btn primary" disabled={!to || !count || move.isPending} onClick={() => move.mutate()}>
+          {to ? `Move ${label}` : 'Move'}
         </button>
         <button className="btn" onClick={onClose}>
           Back
         </button>
       </div>
+      {matches.error && <QueryStatus query={matches} subject="the number of matches" compact />}
       {statistics.error && <QueryStatus query={statistics} subject="active elements" compact />}
     </Dialog>
   )

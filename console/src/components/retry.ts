@@ -2,8 +2,9 @@ import { startBatchesByKey } from '../api/batch-operations'
 import { callApi } from '../api/client'
 import type { IncidentFilter } from '../api/incident-filter'
 import type { InstanceFilter } from '../api/instance-filter'
-import { countMatches, fetchAll } from '../api/list'
+import { chunks, countMatches, fetchAll } from '../api/list'
 import { can } from '../api/server-info'
+import { plural } from '../lib/format'
 import { confirmAction } from './confirm'
 
 // canRetryAll reports whether the user may resolve incidents with a batch operation.
@@ -32,20 +33,37 @@ export function confirmRetryAll(instances: InstanceFilter, noun = 'instance', on
   })
 }
 
+// withoutSuspended removes the keys of suspended instances, whose incidents cannot be resolved.
+async function withoutSuspended(keys: string[]) {
+  const remaining = new Set(keys)
+  for (const $in of chunks(keys)) {
+    const filter: InstanceFilter = { processInstanceKey: { $in }, state: 'SUSPENDED' }
+    for (const i of await fetchAll('searchProcessInstances', { filter })) remaining.delete(i.processInstanceKey)
+  }
+  return [...remaining]
+}
+
 // confirmRetryIncidents retries the instances of the matching open incidents. A batch operation cannot filter by error
 // type or creation time, so it gets the keys of the instances.
 export function confirmRetryIncidents(incidents: IncidentFilter, onStarted?: () => void) {
   let keys: string[] = []
+  let suspendedCount = 0
   confirmAction({
     noun: 'instance',
     async count() {
       const matches = await fetchAll('searchIncidents', { filter: { ...incidents, state: 'ACTIVE' } })
-      keys = [...new Set(matches.map((i) => i.processInstanceKey))]
+      const all = [...new Set(matches.map((i) => i.processInstanceKey))]
+      keys = await withoutSuspended(all)
+      suspendedCount = all.length - keys.length
       return { totalItems: keys.length }
     },
     describe: (target) => ({
       action: `Retry ${target}`,
-      effect: 'Every open incident in these instances is retried once, in one batch operation per 1,000 instances.',
+      effect:
+        'Every open incident in these instances is retried once, in one batch operation per 1,000 instances.' +
+        (suspendedCount
+          ? ` ${plural(suspendedCount, 'suspended instance is', 'suspended instances are')} skipped.`
+          : ''),
       success: `Retrying ${target}.`,
       run: () => startBatchesByKey('resolveIncidentsBatchOperation', keys).finally(onStarted),
     }),
