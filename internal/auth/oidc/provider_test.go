@@ -194,6 +194,12 @@ func TestKeyRotation(t *testing.T) {
 	verify := func(k jose.JSONWebKey) error {
 		_, err := p.Verify(t.Context(),
 			i.token(k, jose.RS256, nil, i.with(map[string]any{"exp": i.now.Add(time.Hour).Unix()})))
+		p.mu.Lock()
+		fetchDone := p.keyFetchDone
+		p.mu.Unlock()
+		if fetchDone != nil { // a background refresh must end before the test moves the clock
+			<-fetchDone
+		}
 		return err
 	}
 	want := func(what string, asks int, err error, ok bool) {
