@@ -74,7 +74,7 @@ func (c *Cluster) serveHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 // reopen implements maintenance.Options.Reopen.
-func (c *Cluster) reopen(replace func(usedKeys int64) error) (err error) {
+func (c *Cluster) reopen(replace func(keyFloor int64) error) (err error) {
 	if earlier := c.reopenErr.Load(); earlier != nil {
 		return *earlier
 	}
@@ -86,14 +86,14 @@ func (c *Cluster) reopen(replace func(usedKeys int64) error) (err error) {
 			c.reopenErr.Store(&err)
 		}
 	}()
-	usedKeys, err := old.retire()
+	keyFloor, err := old.retire()
 	if errors.Is(err, disk.ErrFull) { // the stores are still open
 		return err
 	}
 	if err != nil {
 		c.options.Logger.Warn("The stores that are being replaced did not close cleanly.", "error", err)
 	}
-	if err := replace(usedKeys); err != nil {
+	if err := replace(keyFloor); err != nil {
 		return err
 	}
 	o := c.options
@@ -113,7 +113,7 @@ func (c *Cluster) reopen(replace func(usedKeys int64) error) (err error) {
 }
 
 // retire ends the generation's requests, closes its stores and returns their highest key counter.
-func (g *generation) retire() (usedKeys int64, err error) {
+func (g *generation) retire() (keyFloor int64, err error) {
 	g.isRetired.Store(true)
 	empty := g.gate.close()
 	awaitRequests := func(limit time.Duration) {
@@ -125,9 +125,9 @@ func (g *generation) retire() (usedKeys int64, err error) {
 	g.console.Close()
 	g.inner.Retire()
 	awaitRequests(commandGracePeriod)
-	usedKeys = g.inner.StopPartitions()
+	keyFloor = g.inner.StopPartitions()
 	awaitRequests(queryGracePeriod)
-	return usedKeys, g.inner.Close()
+	return keyFloor, g.inner.Close()
 }
 
 // collector exports the metrics of the serving generation, and none while its stores are closed.

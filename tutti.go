@@ -238,7 +238,7 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		Logger:               o.Logger,
 		Retention:            o.RetentionAge,
 		IDPattern:            c.idPattern,
-		UsedKeys:             control.UsedKeys,
+		KeyFloor:             control.KeyFloor,
 		Recovering:           control.Recovering,
 		ExpressionTimeout:    o.ExpressionTimeout,
 		RebuildSearch:        o.RebuildSearch,

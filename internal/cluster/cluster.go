@@ -36,7 +36,7 @@ type Options struct {
 	Logger     *slog.Logger
 	// RebuildSearch forces a rebuild of the read model from the engine state.
 	RebuildSearch bool
-	UsedKeys      int64 // see engine.Options
+	KeyFloor      int64 // see engine.Options
 	Recovering    bool  // see Cluster.SetRecovering
 
 	Retention         time.Duration // how long finished instances are kept; 0 means forever
@@ -193,7 +193,7 @@ func (c *Cluster) openPartition(s *partitionHandle, epoch int64) (*partition.Par
 		UniqueBusinessIDs:    c.opts.UniqueBusinessIDs,
 		IDPattern:            c.opts.IDPattern,
 		GatewayDocumentOrder: c.opts.GatewayDocumentOrder,
-		UsedKeys:             c.opts.UsedKeys,
+		KeyFloor:             c.opts.KeyFloor,
 		Paused:               c.opts.Recovering,
 		Lag:                  c.store.Lag,
 		CheckSpace:           c.checkDiskSpace,

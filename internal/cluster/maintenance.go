@@ -26,14 +26,14 @@ func (c *Cluster) Retire() {
 
 // StopPartitions stops the partitions of a single node, which ends all requests that wait for them. It returns the
 // highest key counter. Failures are ignored, because replacing the data is the remedy for them.
-func (c *Cluster) StopPartitions() (usedKeys int64) {
+func (c *Cluster) StopPartitions() (keyFloor int64) {
 	c.store.DisableBackpressure()
-	usedKeys = c.opts.UsedKeys
+	keyFloor = c.opts.KeyFloor
 	for _, p := range c.partitions {
 		_ = p.local.Load().Close()
-		_ = c.journal.View(p.number, func(tx *state.Tx) { usedKeys = max(usedKeys, tx.Meta().LastKey) })
+		_ = c.journal.View(p.number, func(tx *state.Tx) { keyFloor = max(keyFloor, tx.Meta().LastKey) })
 	}
-	return usedKeys
+	return keyFloor
 }
 
 var errRetired = &engine.Rejection{Code: engine.Unavailable,

@@ -57,11 +57,12 @@ type proxyTransport struct {
 // RoundTrip implements http.RoundTripper.
 func (t *proxyTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	host := r.URL.Hostname()
-	_, notAddress := netip.ParseAddr(host)
+	_, parseErr := netip.ParseAddr(host)
+	isIPAddress := parseErr == nil
 	// The transport would make a custom Host header the target of the proxy, and it normalizes non-ASCII names.
 	isTargetAmbiguous := r.Host != "" && r.Host != r.URL.Host ||
 		strings.ContainsFunc(host, func(c rune) bool { return c > unicode.MaxASCII })
-	if isTargetAmbiguous || notAddress != nil && (t.egress.dependsOnAddress(host) || !dnsNamePattern.MatchString(host)) {
+	if isTargetAmbiguous || !isIPAddress && (t.egress.dependsOnAddress(host) || !dnsNamePattern.MatchString(host)) {
 		return t.byAddress.RoundTrip(r)
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), connectTimeout(r.Context()))
@@ -69,7 +70,7 @@ func (t *proxyTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	// A failed lookup is not an error here, because often only the proxy can resolve external names.
 	addresses, _ := t.resolve(ctx, host, cmp.Or(r.URL.Port(), r.URL.Scheme))
 	err := t.egress.checkName(host)
-	if notAddress == nil && len(addresses) == 0 {
+	if isIPAddress && len(addresses) == 0 {
 		err = fmt.Errorf("%s is not a valid address and port", r.URL.Host)
 	}
 	for _, address := range addresses {

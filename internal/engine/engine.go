@@ -37,8 +37,8 @@ type Options struct {
 	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
 	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
 	GatewayDocumentOrder bool
-	// UsedKeys is the highest key counter of data that was purged or replaced. New keys are above it.
-	UsedKeys int64
+	// KeyFloor is the highest key counter of data that was purged or replaced. New keys are above it.
+	KeyFloor int64
 }
 
 // Engine executes the commands of one partition. It holds only configuration and caches; all durable data is in the

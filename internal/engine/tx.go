@@ -58,7 +58,7 @@ func (e *Engine) Begin(st *state.Tx, now int64) *Tx {
 	tx.Globals.tx = tx
 	tx.conditions.tx = tx
 	tx.metrics.tx = tx
-	tx.meta.LastKey = max(tx.meta.LastKey, e.opts.UsedKeys)
+	tx.meta.LastKey = max(tx.meta.LastKey, e.opts.KeyFloor)
 	tx.initialMeta = tx.meta
 	tx.now = tx.meta.Now(now)
 	return tx

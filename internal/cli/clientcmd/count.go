@@ -2,6 +2,7 @@ package clientcmd
 
 import (
 	"context"
+	"errors"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -41,6 +42,8 @@ func countCommand() commandSpec {
 // countInstances returns the exact number of matches. The API caps totals, so larger results are counted in
 // consecutive ranges of start times that each stay below the cap.
 func countInstances(ctx context.Context, s *session, filter client.ProcessInstanceFilter) (count int64, _ error) {
+	const maxEmptyPages = 10
+	emptyPages := 0
 	for {
 		rest, err := s.searchFirstInstance(ctx, filter)
 		if err != nil {
@@ -56,6 +59,9 @@ func countInstances(ctx context.Context, s *session, filter client.ProcessInstan
 			return 0, err
 		}
 		if len(last.Items) == 0 { // instances stopped matching between the requests
+			if emptyPages++; emptyPages == maxEmptyPages {
+				return 0, errors.New("the matching instances keep changing during the count: use a narrower filter")
+			}
 			continue
 		}
 		boundary, before, tied := last.Items[0].StartDate, filter, filter

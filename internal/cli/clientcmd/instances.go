@@ -119,7 +119,8 @@ func instanceUpdateCommands() []commandSpec {
 	}
 }
 
-// stateChangeCommand returns a command that calls change for each process instance key, or applies a by filter.
+// stateChangeCommand returns a command that calls change for each process instance key. With a filter instead of keys,
+// the command runs the batch action.
 func stateChangeCommand(
 	a batchAction, change func(*client.Client, context.Context, client.ProcessInstanceKey, ...client.CallOption) error,
 ) commandSpec {

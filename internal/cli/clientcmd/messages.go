@@ -84,7 +84,8 @@ func publish(ctx context.Context, s *session, m client.MessagePublicationRequest
 	correlation, err := s.client.CorrelateMessage(ctx, client.MessageCorrelationRequest{
 		Name: m.Name, CorrelationKey: m.CorrelationKey, Variables: m.Variables, BusinessID: m.BusinessID,
 	})
-	if errors.Is(err, client.ErrNotFound) && m.BusinessID == "" { // otherwise the server knows the reason better
+	// With a business ID, a missing subscription is not the only possible cause, so the server's error is kept.
+	if errors.Is(err, client.ErrNotFound) && m.BusinessID == "" {
 		return &displayError{fmt.Sprintf("no subscription for message %q with correlation key %q", m.Name, m.CorrelationKey),
 			err}
 	}

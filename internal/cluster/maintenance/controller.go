@@ -28,7 +28,7 @@ type Options struct {
 	// SetRecovering pauses or resumes the partitions.
 	SetRecovering func(bool)
 	// Reopen closes the stores, calls replace with their highest key counter and, if that succeeds, opens them again.
-	Reopen func(replace func(usedKeys int64) error) error
+	Reopen func(replace func(keyFloor int64) error) error
 }
 
 // Controller executes changes. It is safe for concurrent use.
@@ -123,9 +123,9 @@ func (c *Controller) commitChange(change datadir.Change, modify func(*datadir.Co
 // the node reopens on its previous data.
 func (c *Controller) replaceData(change datadir.Change, first datadir.Step) error {
 	var commitErr error
-	err := c.opts.Reopen(func(usedKeys int64) error {
+	err := c.opts.Reopen(func(keyFloor int64) error {
 		commitErr = c.commitChange(change, func(s *datadir.Control) {
-			s.Pending, s.UsedKeys, s.Recovering = first, usedKeys, false
+			s.Pending, s.KeyFloor, s.Recovering = first, keyFloor, false
 			if first == datadir.DeleteStores {
 				s.Exporting = ""
 			}

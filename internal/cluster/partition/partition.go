@@ -32,7 +32,7 @@ type Options struct {
 	Expressions          feel.Limits // limits of one FEEL evaluation
 	UniqueBusinessIDs    bool        // see engine.Options
 	GatewayDocumentOrder bool        // see engine.Options
-	UsedKeys             int64       // see engine.Options
+	KeyFloor             int64       // see engine.Options
 	Paused               bool        // see Partition.SetPaused
 
 	Feed             func(position int64, records []record.Record) error // receives durable records in order
@@ -138,7 +138,7 @@ func Open(o Options) (*Partition, error) {
 			UniqueBusinessIDs:    o.UniqueBusinessIDs,
 			IDPattern:            o.IDPattern,
 			GatewayDocumentOrder: o.GatewayDocumentOrder,
-			UsedKeys:             o.UsedKeys,
+			KeyFloor:             o.KeyFloor,
 		}),
 		limiter:    newLimiter(o.Lag),
 		commits:    make(chan *pendingCommit, pipelineDepth),

@@ -20,7 +20,7 @@ type Control struct {
 	LastChange Change `json:"lastChange,omitzero"`
 	Recovering bool   `json:"recovering,omitzero"`
 	Exporting  string `json:"exporting,omitzero"`
-	UsedKeys   int64  `json:"usedKeys,omitzero"` // highest key counter of data that was purged or replaced
+	KeyFloor   int64  `json:"usedKeys,omitzero"` // highest key counter of data that was purged or replaced
 	Pending    Step   `json:"pending,omitzero"`  // see FinishReplacement
 }
 
