@@ -183,6 +183,18 @@ test('simulates a draft in a separate cluster with a manual clock', async () => 
   )
 })
 
+test('leaving the page ends its simulation', async () => {
+  await s.open('/models/order')
+  await s.page.getByRole('button', { name: 'Simulate' }).click()
+  const idle = s.page.waitForResponse(/simulations.*idle/)
+  await s.page.getByRole('button', { name: 'Start', exact: true }).click()
+  const url = (await idle).url()
+  await s.page.getByLabel('Result of check-stock, as JSON').waitFor()
+  await s.open('/decisions')
+  const signal = AbortSignal.timeout(60_000)
+  while ((await fetch(url, { signal })).status !== 404);
+})
+
 test('evaluates a decision and highlights the matched rules', async () => {
   await s.open('/decisions')
   await s.page.getByLabel('Variables, as JSON').fill('{"amount": 120}')

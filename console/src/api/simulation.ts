@@ -8,7 +8,9 @@ import { fetchFromServer } from './session'
 // SimulationCluster is a temporary in-memory cluster on the server. Its clock is pinned.
 export class SimulationCluster {
   clock = serverNow()
-  private constructor(private readonly baseUrl: string) {}
+  private constructor(private readonly baseUrl: string) {
+    window.addEventListener('pagehide', this.close) // the server allows only a few simulations
+  }
 
   static async open(): Promise<SimulationCluster> {
     const response = await fetchFromServer('/console/simulations', { method: 'POST' })
@@ -33,7 +35,8 @@ export class SimulationCluster {
     return (await readJson(response)).due || undefined
   }
 
-  close() {
+  readonly close = () => {
+    window.removeEventListener('pagehide', this.close)
     void fetchFromServer(this.baseUrl, { method: 'DELETE', keepalive: true }).catch(() => {})
   }
 }

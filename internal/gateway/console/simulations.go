@@ -21,6 +21,8 @@ const (
 	maxSimulations = 4
 	// simulationTTL is how long an unused simulation stays open.
 	simulationTTL = 10 * time.Minute
+	// firstUseTimeout replaces simulationTTL until the first request, because the page may never have received the ID.
+	firstUseTimeout = 30 * time.Second
 	// idleTimeout limits the wait for a simulation to become idle, which an infinite loop never does.
 	idleTimeout = 5 * time.Second
 	// MaxSimulationSize limits the bytes that a simulation receives or produces, all of which stay in memory.
@@ -90,7 +92,7 @@ type simulations struct {
 }
 
 // createSimulation opens a simulation and responds with its ID.
-func (c *Console) createSimulation(w http.ResponseWriter, _ *http.Request) {
+func (c *Console) createSimulation(w http.ResponseWriter, request *http.Request) {
 	s := &c.simulations
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -113,10 +115,14 @@ func (c *Console) createSimulation(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, "the simulation cluster could not be opened: "+err.Error(), http.StatusInternalServerError)
 		return
 	}
+	if request.Context().Err() != nil { // the page was closed meanwhile and cannot end the simulation
+		_ = simulated.Close(context.WithoutCancel(request.Context()))
+		return
+	}
 	id := rand.Text()
 	r := &simulation{
 		cluster: simulated,
-		expiry:  time.AfterFunc(simulationTTL, func() { _ = s.end(id) }),
+		expiry:  time.AfterFunc(firstUseTimeout, func() { _ = s.end(id) }),
 		ended:   make(chan struct{}),
 	}
 	s.open[id] = r
