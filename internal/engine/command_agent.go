@@ -11,6 +11,7 @@ import (
 // Bounds of one agent instance. Its pending items are committed, and its item ids deleted, in a single step.
 const (
 	maxAgentItems        = 50_000
+	maxAgentElements     = 10_000
 	maxAgentPendingBytes = 32 << 20
 )
 
@@ -136,6 +137,10 @@ func checkAgentReporter(tx *Tx, a *record.AgentInstance, j *record.Job) *Rejecti
 	if j.ElementID != a.ElementID {
 		return Reject(InvalidArgument, "Agent instance %d belongs to element '%s', but the report is from '%s'.",
 			a.Key, a.ElementID, j.ElementID)
+	}
+	if len(a.ElementInstances) >= maxAgentElements {
+		return Reject(InvalidArgument, "Agent instance %d has reached the limit of %d element instances. "+
+			"Continue with a new agent instance.", a.Key, maxAgentElements)
 	}
 	if other := tx.State.Agents.KeyOfElement(j.ProcessInstance, j.ElementInstance); other != 0 && other != a.Key {
 		return Reject(InvalidState, "Element instance %d has its own agent instance %d. Update that one.",

@@ -176,6 +176,9 @@ func restoreBackup(ctx context.Context, s *session, id int64) error {
 		if err != nil && !errors.Is(err, client.ErrNotFound) {
 			return fmt.Errorf("the restore has started, but its status cannot be read: %w", err)
 		}
+		if err == nil && restore.Status == client.RestoreStatusStatusFailed {
+			return fmt.Errorf("backup %d was not restored: check the server's log", id)
+		}
 		if err != nil || restore.Status != client.RestoreStatusStatusInProgress {
 			break
 		}
