@@ -350,7 +350,8 @@ func (c *Cluster) HasUser(username string) bool { return c.node().Directory().Us
 
 // SetSetupKey sets the secret needed to create the first administrator of a protected cluster over HTTP, at
 // /setup?key=… or with the X-Setup-Key header of createAdminUser. Call it before serving requests. Without a key, only
-// [Cluster.CreateAdmin] and [Cluster.SeedIdentity] can create one.
+// [Cluster.CreateAdmin] and [Cluster.SeedIdentity] can create one. A purge or restore clears the key; set it again in
+// Options.OnDataReplaced.
 func (c *Cluster) SetSetupKey(key string) { c.latest.Load().api.SetSetupKey(key) }
 
 // CreateAdmin creates an administrator unless one exists, and reports whether it did.

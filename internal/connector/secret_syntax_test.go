@@ -23,7 +23,9 @@ func TestSubstitutedSecretsAreRedacted(t *testing.T) {
 		strings.NewReader(`{"name":"key","kind":"SECRET_REFERENCE","value":"camunda.secrets.KEY"}`))
 	create.Header.Set("Content-Type", "application/json")
 	w.Handler().ServeHTTP(httptest.NewRecorder(), create)
-	server := serve(t, func(w http.ResponseWriter, r *http.Request) { http.Error(w, "bad key "+r.URL.RawQuery, http.StatusUnauthorized) })
+	server := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		http.Error(w, "bad key "+r.URL.RawQuery, http.StatusUnauthorized)
+	})
 	for _, source := range []string{"camunda.secrets.KEY", "camunda.vars.env.key"} {
 		w.runRequest(`url = ="`+server.URL+`/?" + `+source+"\n# errorExpression = =jobError(error.variables.response.body)",
 			nil).HasIncidentAt("request").MessageContains("bad key ***")

@@ -1561,7 +1561,7 @@ func (v *CreateGlobalTaskListenerRequest) decode(r *reader) {
 			}
 		case "id":
 			if r.required(&seen, 5) {
-				v.ID = r.string(&stringRule8)
+				v.ID = r.string(&stringRule2)
 			}
 		default:
 			r.skipUnknown(&fieldsOfCreateGlobalTaskListenerRequest)

@@ -875,7 +875,7 @@ type GetGlobalTaskListenerInput struct {
 
 func (in *GetGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule8)
+	in.ID = p.pathString("id", &stringRule2)
 	return p.err()
 }
 
@@ -887,7 +887,7 @@ type UpdateGlobalTaskListenerInput struct {
 
 func (in *UpdateGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule8)
+	in.ID = p.pathString("id", &stringRule2)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -899,7 +899,7 @@ type DeleteGlobalTaskListenerInput struct {
 
 func (in *DeleteGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule8)
+	in.ID = p.pathString("id", &stringRule2)
 	return p.err()
 }
 

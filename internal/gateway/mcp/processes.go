@@ -38,7 +38,7 @@ func NewProcessesHandler(api http.Handler, version string) http.Handler {
 			return next(ctx, method, request)
 		}
 	})
-	return serveHTTP(api, server)
+	return newHTTPHandler(api, server)
 }
 
 // processTool is the subscription of a message start event that has a tool name.

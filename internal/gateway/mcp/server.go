@@ -26,7 +26,7 @@ const remoteAddressHeader = "Tutti-Remote-Address"
 // NewHandler returns the MCP endpoint for the REST handler api. Large requests and responses use the memory.Process
 // budget.
 func NewHandler(api http.Handler, version string) http.Handler {
-	return serveHTTP(api, newServer(api, version, tools, "Tools for a cluster that runs BPMN processes. "+
+	return newHTTPHandler(api, newServer(api, version, tools, "Tools for a cluster that runs BPMN processes. "+
 		"To unblock a process instance, find its incident, read the error message, fix the cause, then "+
 		"resolve the incident."))
 }
@@ -55,8 +55,8 @@ func newServer(api http.Handler, version string, tools []tool, instructions stri
 	return server
 }
 
-// serveHTTP returns the HTTP handler of an MCP server, with authentication and request limits.
-func serveHTTP(api http.Handler, server *mcp.Server) http.Handler {
+// newHTTPHandler returns the HTTP handler of an MCP server, with authentication and request limits.
+func newHTTPHandler(api http.Handler, server *mcp.Server) http.Handler {
 	tools := limitRequests(mcp.NewStreamableHTTPHandler(func(*http.Request) *mcp.Server { return server },
 		// The SDK's localhost protection is off because rest.Protect covers all paths.
 		&mcp.StreamableHTTPOptions{Stateless: true, JSONResponse: true, DisableLocalhostProtection: true}))

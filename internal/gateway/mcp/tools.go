@@ -60,7 +60,7 @@ var tools = []tool{
 	{"searchProcessInstances", "Searches process instances, both active and finished.", "POST /process-instances/search",
 		[]input{definitionIDInput, instanceKeyInput,
 			{"state", typeString, "ACTIVE, SUSPENDED, COMPLETED or TERMINATED."}, {"hasIncident", typeBoolean,
-				"Whether the instance has an active incident."}, {"businessId", typeString, "Business ID assigned at creation."},
+				"Whether the instance has an active incident."}, {"businessId", typeString, "Business ID of the instance."},
 			{"startDate*", typeString, "Start time."}, {"endDate*", typeString, "End time."}}},
 	{"getProcessInstance", "Returns a process instance.", "GET /process-instances/{processInstanceKey}", []input{
 		{"processInstanceKey!", typeString, "Key of the process instance."},

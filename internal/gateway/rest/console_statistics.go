@@ -12,8 +12,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// maxStatisticsBody limits the filter of a console statistics request, in bytes.
-const maxStatisticsBody = 1 << 20
+// maxConsoleQueryBody limits the filter of a console statistics request, in bytes.
+const maxConsoleQueryBody = 1 << 20
 
 // ConsoleStatistics serves aggregates that the public API lacks at POST path/NAME. The body is a search request for
 // the aggregated entity. The response is an array that covers only what the caller may read.
@@ -39,7 +39,7 @@ func (a *API) mountConsoleQuery(
 		if r.Method != http.MethodPost {
 			return problemf(http.StatusMethodNotAllowed, TitleMethodNotAllowed, "expected POST, found %s", r.Method)
 		}
-		body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxStatisticsBody))
+		body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxConsoleQueryBody))
 		if err != nil {
 			return readProblem(err)
 		}

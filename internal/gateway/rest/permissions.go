@@ -25,7 +25,7 @@ func (a *API) Permissions(path string, next http.Handler) http.Handler {
 		denied := []string{}
 		access := a.cluster.Access(principal)
 		for _, op := range contract.Operations {
-			isDenied := access != nil && !access.Permits(identity.RuleOf(op.ID), identity.Subject{})
+			isDenied := access != nil && !mayAttempt(access, op.ID, identity.RuleOf(op.ID))
 			if isDenied || a.rejectExternallyManaged(&op) != nil {
 				denied = append(denied, op.ID)
 			}

@@ -31,6 +31,9 @@ var accessRules = func() map[record.Kind]accessRule {
 	rules := map[record.Kind]accessRule{record.KindForm: genericResources.rule}
 	addAccessRule(rules, genericResources)
 	addAccessRule(rules, eventWaits)
+	addAccessRule(rules, agentDefinitions)
+	addAccessRule(rules, agentInstances)
+	addAccessRule(rules, agentHistory)
 	addAccessRule(rules, processDefinitions)
 	addAccessRule(rules, processInstances)
 	addAccessRule(rules, elementInstances)

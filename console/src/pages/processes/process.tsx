@@ -206,7 +206,7 @@ export default function Process({ params }: { params: { id: string } }) {
             {incidentCount > 0 && (
               <span className="state error">
                 <i />
-                {plural(incidentCount, 'incident')}
+                {formatCount(incidentCount)} with an incident
               </span>
             )}
             {!!ended?.totalItems && (
