@@ -9,7 +9,7 @@ import (
 // layers lists the packages from the bottom up. A package may import only packages of lower layers. An unlisted
 // subdirectory belongs to its closest listed parent.
 var layers = [][]string{
-	{"internal/gateway/basepath", "internal/service", "internal/watermark"},
+	{"internal/gateway/basepath", "internal/service", "internal/watermark", "internal/postgres/pgtest"},
 	{"api", "docs", "internal/storage/disk", "internal/readmodel/sqlite", "internal/jsontext", "internal/xmlread"},
 	{"internal/diagnostic"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog",
@@ -27,7 +27,7 @@ var layers = [][]string{
 	{"internal/engine/batchop"},
 	{"internal/engine/commands"},
 	{"internal/cluster/partition", "internal/readmodel/projection"},
-	{"internal/readmodel/search", "internal/storage/datadir"},
+	{"internal/readmodel/search", "internal/storage/datadir", "internal/postgres/readmodel"},
 	{"internal/cluster"},
 	{"internal/gateway/rest", "internal/gateway/console", "internal/gateway/grpc", "internal/gateway/mcp",
 		"internal/gateway/docsite"},

@@ -1,0 +1,61 @@
+// Package pgtest starts private PostgreSQL servers for tests. Tests that use it carry the build tag "integration", and
+// are skipped if PostgreSQL is not installed.
+package pgtest
+
+import (
+	"context"
+	"crypto/rand"
+	"net/url"
+	"os"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+)
+
+var sharedServer = sync.OnceValues(func() (*Server, error) { return newServer(nil) })
+
+// URL creates an empty database, which is dropped when the test ends, and returns its URL. The database is on the
+// server named by the URL in TUTTI_TEST_DATABASE, or else on one that all tests of the process share. Its ICU locale
+// exposes SQL that depends on the default collation.
+func URL(t testing.TB) string {
+	t.Helper()
+	admin := os.Getenv("TUTTI_TEST_DATABASE")
+	if admin == "" {
+		skipUnlessInstalled(t)
+		server, err := sharedServer()
+		if err != nil {
+			t.Fatal(err)
+		}
+		admin = server.URL()
+	}
+	address, err := url.Parse(admin)
+	if err != nil || address.Scheme == "" {
+		t.Fatal("TUTTI_TEST_DATABASE must be a URL such as postgres://user@host/database")
+	}
+	name := "tutti_test_" + strings.ToLower(rand.Text())
+	const options = " TEMPLATE template0 ENCODING 'UTF8' LOCALE_PROVIDER icu ICU_LOCALE 'en-US'"
+	if err := execute(admin, "CREATE DATABASE "+name+options); err != nil {
+		t.Fatalf("creating a test database: %v", err)
+	}
+	t.Cleanup(func() {
+		if err := execute(admin, "DROP DATABASE "+name+" WITH (FORCE)"); err != nil {
+			t.Logf("dropping the test database %s: %v", name, err)
+		}
+	})
+	address.Path = "/" + name
+	return address.String()
+}
+
+func execute(url, statement string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	conn, err := pgx.Connect(ctx, url)
+	if err != nil {
+		return err
+	}
+	defer conn.Close(ctx)
+	_, err = conn.Exec(ctx, statement)
+	return err
+}
