@@ -4,6 +4,8 @@ GO      ?= go
 # The same flags everywhere let tests and binaries share the build cache.
 export CGO_ENABLED ?= 0
 export GOFLAGS ?= -trimpath
+# Property tests try the same cases in every run. For new ones: make test RAPID_SEED=0
+export RAPID_SEED ?= 1
 VERSION ?= $(shell git describe --tags --always --dirty --abbrev=10 2>/dev/null || echo unknown)
 LDFLAGS := -s -w -X main.version=$(VERSION)
 # Arguments for the binary: make run ARGS="--data memory", make bench ARGS="--duration 30s".
@@ -127,11 +129,11 @@ FUZZTIME ?= 60s
 .PHONY: crash
 crash: ## Kill a server ROUNDS times under load and check that no acknowledged command is lost
 	$(GO) test -count=1 -v -timeout 1h ./internal/cluster/partition -everypoint
-	$(GO) test -count=1 -v -timeout 3h -tags integration ./test/crash -crash.rounds $(ROUNDS)
+	$(GO) test -count=1 -v -timeout 3h -tags integration ./test/crash -crash.rounds $(ROUNDS) -crash.seed 0
 
 .PHONY: simulation
 simulation: ## Simulate random processes, commands and faults for SIMULATE
-	TUTTI_SIMULATE=$(SIMULATE) $(GO) test -count=1 -v -timeout 24h -run TestSimulation ./internal/engine
+	TUTTI_SIMULATE=$(SIMULATE) $(GO) test -count=1 -v -timeout 24h -run 'TestSimulation$$' ./internal/engine
 
 .PHONY: simulation-consensus
 simulation-consensus: ## Simulate Raft under random faults for SIMULATE

@@ -382,10 +382,10 @@ func TestWorkerUnderOverloadBursts(t *testing.T) {
 		jobs = 2_000
 	}
 	d := newJobServer(t, jobs)
-	start := time.Now()
+	start := sync.OnceValue(time.Now) // the first burst begins with the first request
 	var rejected atomic.Int64
 	d.overloaded = func() bool {
-		bad := time.Since(start)%(500*time.Millisecond) < 60*time.Millisecond
+		bad := time.Since(start())%(500*time.Millisecond) < 60*time.Millisecond
 		if bad {
 			rejected.Add(1)
 		}

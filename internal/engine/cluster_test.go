@@ -331,7 +331,7 @@ func (tc *testCluster) cancelAll() ([]string, error) {
 					&engine.ResolveIncident{Key: key})
 			}
 			for _, key := range sortedKeys(snap.jobs) {
-				tc.send(p.number, &engine.CompleteJob{Key: key})
+				tc.send(p.number, &engine.CompleteJob{Key: key, LeaseToken: snap.jobs[key].LeaseToken})
 			}
 		}
 		if err := tc.runUntilIdle(); err != nil {

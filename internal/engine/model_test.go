@@ -20,7 +20,7 @@ import (
 //
 // Attributes: name, type, retries, jobpriority, header.K; in.TARGET, out.TARGET; message, key (correlation key),
 // publish (of a throwing event: the correlation key), id, ttl; signal, error, escalation, link; timer, date, cycle;
-// expr, result; decision; process, binding, tag; on.start, on.end, on.beforeAll (execution listeners: their job type),
+// expr, result; decision; agent; process, binding, tag; on.start, on.end, on.beforeAll (execution listeners: job type),
 // when.assigning and the like (task listeners); assignee, groups, users, due, followup, priority, form, external; each,
 // as, collect, value, until. Flags: non-interrupting, terminate, compensation, for-compensation, catch-all, no-parent,
 // no-child, job (a user task without zeebe:userTask), sequential.
@@ -322,6 +322,7 @@ func (n *modelNode) extensions() string {
 	}
 	put("taskDefinition", "type", "type", "retries", "retries")
 	put("jobPriorityDefinition", "priority", "jobpriority")
+	put("agentDefinition", "agentType", "agent")
 	put("script", "expression", "expr", "resultVariable", "result")
 	if n.values["decision"] != "" {
 		b.Reset()

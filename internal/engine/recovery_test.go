@@ -4,7 +4,6 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/deployment"
@@ -53,18 +52,8 @@ func TestStoppedInstanceStaysStopped(t *testing.T) {
 // TestSimulationWithPanics makes every fifth root process instance panic at one kind of step. The invariants must hold,
 // every command must get a response, and canceling must leave no state.
 func TestSimulationWithPanics(t *testing.T) {
-	length := 15 * time.Second
-	if testing.Short() {
-		length = 3 * time.Second
-	}
-	if *simulationTime != 0 {
-		length = *simulationTime
-	}
-	runs, panics, stopped, begin := 0, 0, 0, time.Now()
-	for seed := uint64(1); time.Since(begin) < length && runs < 400; seed++ {
-		if *simulationSeed != 0 {
-			seed = *simulationSeed
-		}
+	runs, panics, stopped := 0, 0, 0
+	for seed := range simulationSeeds(30, 150) {
 		s := newSimulation(seed)
 		s.injectPanics()
 		if *simulationSeed != 0 {
@@ -75,9 +64,6 @@ func TestSimulationWithPanics(t *testing.T) {
 		runs, panics, stopped = runs+1, panics+s.cluster.panics, stopped+s.cluster.stopped
 		if len(s.cluster.violations) > 0 {
 			t.Errorf("seed %d: %s", seed, strings.Join(s.cluster.violations[:min(5, len(s.cluster.violations))], "\n  "))
-		}
-		if *simulationSeed != 0 {
-			break
 		}
 	}
 	t.Logf("%d simulations, %d panics, %d process instances stopped", runs, panics, stopped)

@@ -64,6 +64,7 @@ func searchableBytes(r record.Record) []byte {
 	if j, ok := r.(*record.Job); ok {
 		seen := *j
 		seen.Worker, seen.Deadline, seen.RetryAt, seen.Activated, seen.Withheld = "", 0, 0, false, false
+		seen.LeaseToken = ""
 		r = &seen
 	}
 	return codec.Encode(r)

@@ -153,7 +153,8 @@ func (m *modelGenerator) activity(from string) string {
 	id := m.id("a")
 	switch m.r.IntN(7) {
 	case 0, 1, 2:
-		m.line("%s -> service %s type=work%d%s%s", from, id, m.r.IntN(2), m.mapping(), m.repeat())
+		m.line("%s -> service %s type=work%d%s%s%s", from, id, m.r.IntN(2), m.mapping(), m.repeat(),
+			m.pick("", " agent=external"))
 	case 3:
 		m.line("%s -> user %s%s%s%s", from, id, m.mapping(), m.repeat(),
 			m.pick("", "", "", " assignee=ann when.assigning=work0", " when.completing=work1,work0",

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"flag"
 	"fmt"
+	"iter"
 	"math/rand/v2"
 	"os"
 	"regexp"
@@ -26,6 +27,34 @@ var (
 	simulationTime = flag.Duration("simulate", 0, "how long to simulate; also TUTTI_SIMULATE")
 )
 
+// coverageRuns is the number of simulations that must cover every command and element type.
+const coverageRuns = 300
+
+// simulationSeeds yields the seeds from 1 to short or full, so that the result does not depend on the machine. With
+// -simulate it yields new seeds for that long, and with -seed only that seed.
+func simulationSeeds(short, full uint64) iter.Seq[uint64] {
+	length := *simulationTime
+	if d, err := time.ParseDuration(os.Getenv("TUTTI_SIMULATE")); err == nil && length == 0 {
+		length = d
+	}
+	first, last := uint64(1), full
+	switch {
+	case *simulationSeed != 0:
+		first, last = *simulationSeed, *simulationSeed
+	case length != 0:
+		first, last = uint64(time.Now().UnixNano()), 1<<63
+	case testing.Short():
+		last = short
+	}
+	return func(yield func(uint64) bool) {
+		for seed, begin := first, time.Now(); seed <= last && (length == 0 || time.Since(begin) < length); seed++ {
+			if !yield(seed) {
+				return
+			}
+		}
+	}
+}
+
 // TestSimulation runs random processes with a random workload and random faults, all derived from a seed. It varies the
 // number of partitions, step limits and chunk sizes; delays and duplicates inter-partition messages; and injects panics
 // and endless loops. The invariants must hold, every request must get exactly one response, the read model must match
@@ -45,21 +74,8 @@ func TestSimulation(t *testing.T) {
 		}
 		return
 	}
-	length := 30 * time.Second
-	if testing.Short() {
-		length = 3 * time.Second
-	}
-	if *simulationTime != 0 {
-		length = *simulationTime
-	} else if d, err := time.ParseDuration(os.Getenv("TUTTI_SIMULATE")); err == nil {
-		length = d
-	}
-	first, most := uint64(1), 400 // fixed seeds keep regular runs reproducible
-	if length > time.Minute {
-		first, most = uint64(time.Now().UnixNano()), 1<<62 // long runs try new seeds
-	}
-	runs, commands, begin, covered := 0, 0, time.Now(), coverage{}
-	for seed := first; time.Since(begin) < length && runs < most; seed++ {
+	runs, commands, failures, covered := 0, 0, 0, coverage{}
+	for seed := range simulationSeeds(30, coverageRuns) {
 		s := newSimulation(seed)
 		s.coverage = covered
 		s.run()
@@ -67,13 +83,13 @@ func TestSimulation(t *testing.T) {
 		commands += int(s.cluster.lastID)
 		if len(s.cluster.violations) > 0 {
 			t.Errorf("seed %d: %s", seed, strings.Join(s.cluster.violations[:min(5, len(s.cluster.violations))], "\n  "))
-			if runs > 1 && t.Failed() && seed-first > 200 {
+			if failures++; failures == 10 {
 				break
 			}
 		}
 	}
 	t.Logf("%d simulations, %d commands; accepted and reached: %v", runs, commands, covered)
-	if runs >= 300 {
+	if runs >= coverageRuns {
 		covered.checkComplete(t)
 	}
 }
@@ -260,6 +276,11 @@ func (s *simulation) command(partition int32, snap *stateSnapshot) (int32, engin
 	if s.seed%2 == 0 && s.r.IntN(6) == 0 {
 		return partition, s.suspendOrResume(snap)
 	}
+	if s.r.IntN(8) == 0 {
+		if cmd := s.agentCommand(partition, snap); cmd != nil {
+			return partition, cmd
+		}
+	}
 	kind := s.r.IntN(9)
 	if s.isOperatorHeavy && s.r.IntN(2) == 0 {
 		kind = 8
@@ -296,7 +317,11 @@ func (s *simulation) command(partition int32, snap *stateSnapshot) (int32, engin
 		}
 		return partition, &engine.ResolveIncident{Key: key}
 	}
-	switch s.r.IntN(10) {
+	switch s.r.IntN(12) {
+	case 11:
+		return partition, &engine.ReadScope{Key: anyKey(s.r, snap.instances), Names: []string{"v", "k"}[:s.r.IntN(3)]}
+	case 10:
+		return partition, &engine.AssignBusinessID{Key: anyKey(s.r, snap.processes), BusinessID: fmt.Sprint(s.r.IntN(3))}
 	case 9:
 		return 1, s.operatorCommand()
 	case 8:
@@ -343,29 +368,32 @@ func (s *simulation) create() *engine.CreateInstance {
 }
 
 func (s *simulation) jobCommand(key int64) engine.Command {
+	token := s.leaseToken(key)
 	switch s.r.IntN(8) {
 	case 0:
 		return &engine.FailJob{
-			Key:       key,
-			Retries:   int32(s.r.IntN(3)),
-			Backoff:   int64(s.r.IntN(2) * 5000),
-			Message:   "no",
-			Variables: s.vars(),
+			Key:        key,
+			Retries:    int32(s.r.IntN(3)),
+			Backoff:    int64(s.r.IntN(2) * 5000),
+			Message:    "no",
+			LeaseToken: token,
+			Variables:  s.vars(),
 		}
 	case 1:
-		return &engine.ThrowError{Key: key, Code: fmt.Sprintf("E%d", s.r.IntN(3)), Variables: s.vars()}
+		return &engine.ThrowError{Key: key, Code: fmt.Sprintf("E%d", s.r.IntN(3)), Variables: s.vars(), LeaseToken: token}
 	case 2:
 		n, timeout := int32(s.r.IntN(3)), int64(s.r.IntN(9000))
 		return &engine.UpdateJob{Key: key, Retries: &n, Timeout: []*int64{nil, &timeout}[s.r.IntN(2)]}
 	case 3:
 		return &engine.ActivateJobs{
-			Type:    fmt.Sprintf("work%d", s.r.IntN(2)),
-			Timeout: 8000,
-			Max:     1 + s.r.IntN(5),
-			Worker:  "w",
+			Type:      fmt.Sprintf("work%d", s.r.IntN(2)),
+			Timeout:   8000,
+			Max:       1 + s.r.IntN(5),
+			Worker:    "w",
+			WithLease: s.r.IntN(3) == 0,
 		}
 	}
-	c := &engine.CompleteJob{Key: key, Variables: s.vars()}
+	c := &engine.CompleteJob{Key: key, Variables: s.vars(), LeaseToken: token}
 	if s.r.IntN(4) == 0 {
 		priority := int32(s.r.IntN(100))
 		c.Task = []*engine.TaskResult{
@@ -463,7 +491,8 @@ func (s *simulation) finish() {
 				}
 			}
 			for _, key := range sortedKeys(snap.jobs) {
-				s.send(p.number, &engine.CompleteJob{Key: key, Variables: []byte(`{"again":false,"v":2,"k":"k1"}`)})
+				s.send(p.number, &engine.CompleteJob{Key: key, LeaseToken: snap.jobs[key].LeaseToken,
+					Variables: []byte(`{"again":false,"v":2,"k":"k1"}`)})
 			}
 			for _, key := range sortedKeys(snap.tasks) {
 				s.send(p.number, &engine.CompleteTask{Key: key})

@@ -17,7 +17,7 @@ import (
 
 var (
 	rounds = flag.Int("crash.rounds", 10, "how often the server is killed")
-	seed   = flag.Uint64("crash.seed", 0, "seed of the campaign; 0 takes a new one")
+	seed   = flag.Uint64("crash.seed", 1, "seed of the campaign; 0 takes a new one")
 	kills  = flag.Int("crash.kills", 5, "kills per round of TestClusterRapidKills")
 	pause  = flag.Duration("crash.pause", 0,
 		"pause between a client's requests, so that several campaigns fit on a machine")

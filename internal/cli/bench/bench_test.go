@@ -226,8 +226,9 @@ func TestRunRejectsInvalidTargetsAndOptions(t *testing.T) {
 }
 
 func TestHistogramIsWithinThreePercent(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 1))
 	for range 2000 {
-		d := time.Duration(rand.Int64N(1<<rand.IntN(37))) * time.Microsecond
+		d := time.Duration(r.Int64N(1<<r.IntN(37))) * time.Microsecond
 		var h histogram
 		h.add(d)
 		h.add(maxTrackedLatency)
