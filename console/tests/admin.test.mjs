@@ -1,7 +1,9 @@
 import { test } from 'node:test'
+import { helpers } from './fixtures.mjs'
 import { example, setUpConsole } from './harness.mjs'
 
 const s = setUpConsole((s) => s.deploy(example('order.bpmn')))
+const { runBatch } = helpers(s)
 
 test('adds, edits and deletes a cluster variable', async () => {
   await s.open('/admin/variables')
@@ -94,7 +96,7 @@ test('a bulk action creates a batch operation', async () => {
   await s.page.getByText('3 instances').waitFor()
   await s.page.getByRole('checkbox', { name: 'Select all loaded rows' }).click()
   await s.page.getByRole('button', { name: 'Cancel', exact: true }).click()
-  await s.page.getByRole('button', { name: 'Cancel 3 instances' }).click()
+  await runBatch(/cancellation/, 'Cancel 3 instances')
   await s.open('/batches')
   await s.page.getByRole('link', { name: 'Cancel process instances' }).first().click()
   await s.page.getByText('of 3 instances processed').waitFor()
@@ -151,8 +153,7 @@ test('moves all matching instances and cancels all but one', async () => {
   await dialog.locator('.djs-element[data-element-id="check-stock"]').click()
   await dialog.locator('.djs-element[data-element-id="ship-order"]').click()
   await dialog.getByText('120 instances move from Check stock to Ship order').waitFor()
-  await dialog.getByRole('button', { name: 'Move 120 instances' }).click()
-  await s.page.getByText('Moving 120 instances to Ship order.').waitFor()
+  await runBatch(/modification/, 'Move 120 instances')
   await s.open('/processes/order?id=M-&at=ship-order')
   await s.page.getByText('120 instances').waitFor()
   const { items } = await s.post('/batch-operations/search', { filter: { operationType: 'MODIFY_PROCESS_INSTANCE' } })
@@ -168,7 +169,7 @@ test('moves all matching instances and cancels all but one', async () => {
   await s.page.getByRole('checkbox', { name: 'Select M-', exact: false }).first().click()
   await s.page.getByText('119 selected').waitFor()
   await s.page.getByRole('button', { name: 'Cancel', exact: true }).click()
-  await s.page.getByRole('button', { name: 'Cancel 119 instances' }).click()
+  await runBatch(/cancellation/, 'Cancel 119 instances')
   await s.open('/processes/order?id=M-&state=active')
   await s.page.getByText('1 instance', { exact: false }).first().waitFor()
 })

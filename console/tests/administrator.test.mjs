@@ -142,8 +142,7 @@ test('editing one field keeps the others, and the new name can be searched', asy
   }
 })
 
-test('slow and failing responses never look empty and keep the input', async (t) => {
-  t.after(() => s.page.unrouteAll())
+test('slow and failing responses never look empty and keep the input', async () => {
   const release = await s.holdResponses(/identity\/memberships/)
   const repairList = await s.failResponses(/authorizations\/search/, 500)
   await s.open('/admin/users/oskar')
@@ -288,6 +287,7 @@ test('readonly-admin sees the data and is offered no change', async () => {
 
 test('a user without permissions changes the password, in German', async () => {
   await s.createUser('nina')
+  await s.open('/admin/users')
   await s.page.evaluate(() => localStorage.setItem('language', 'de'))
   await s.logIn('nina')
   s.allowStatus(403)

@@ -57,6 +57,10 @@ export function addConditionHelpers(s) {
     }
   }
 
+  // reloadFailed clicks every Reload button. There may be none, because a live update also repeats failed requests.
+  s.reloadFailed = () =>
+    s.page.getByRole('button', { name: 'Reload' }).evaluateAll((buttons) => buttons.map((b) => b.click()))
+
   // shiftBrowserClock makes the browser's clock wrong by ms in all pages that are opened afterwards.
   s.shiftBrowserClock = (ms) =>
     s.page.addInitScript((ms) => {

@@ -34,6 +34,7 @@ export async function serve(...settings) {
   const server = spawn(binary, [...command, '--listen', '127.0.0.1:0', ...settings], {
     stdio: ['ignore', 'pipe', 'pipe'],
   })
+  const exited = new Promise((resolve) => server.once('exit', resolve))
   let stdout = ''
   server.stdout.on('data', (text) => (stdout += text))
   const url = await new Promise((found, failed) => {
@@ -54,7 +55,10 @@ export async function serve(...settings) {
   return {
     url,
     waitForOutput,
-    stop: () => new Promise((ended) => server.removeAllListeners('exit').once('exit', ended).kill()),
+    stop: () => {
+      server.kill()
+      return exited
+    },
   }
 }
 
@@ -94,12 +98,16 @@ export function setUpConsole(prepare = async () => {}, ...settings) {
       await s.page?.screenshot({ path: `${process.env.PICTURES}/${t.name.replace(/\W+/g, '-')}.png` })
     const allowed = s.allowedStatuses.splice(0)
     const errors = s.errors.splice(0).filter((text) => !allowed.some((status) => text.includes(`status of ${status}`)))
+    // An open page would react to the changes of the next test, and log errors that only this test expects.
+    await s.page?.goto('about:blank')
+    await s.page?.unrouteAll({ behavior: 'ignoreErrors' })
+    s.errors.length = 0
     assert.deepEqual(errors, [], 'the page logged errors')
   })
   after(async () => {
     await s.browser?.close()
     s.proxy?.stop()
-    s.server?.stop()
+    await s.server?.stop()
   })
 
   s.open = (path) => s.page.goto(s.url + path)
@@ -196,6 +204,10 @@ function trackRequests(s) {
   s.page.on('request', (r) => !r.url().endsWith('/console/events') && pending.add(r))
   s.page.on('requestfinished', end)
   s.page.on('requestfailed', end)
+  // The browser may never report the end of a request whose document was replaced.
+  s.page.on('response', (r) => {
+    if (r.request().isNavigationRequest() && r.frame() === s.page.mainFrame()) pending.forEach(end)
+  })
   s.waitIdle = async () => {
     do {
       if (pending.size) await new Promise((resolve) => (onIdle = resolve))

@@ -91,3 +91,24 @@ test('shows and filters times in the selected zone', async () => {
   await s.page.getByLabel('Time zone').selectOption('Asia/Tokyo')
   await see('16 Jan 2020, 05:00')
 })
+
+test('a change during the first load of a list is not lost', async () => {
+  const isListRequest = (request) => request.postDataJSON().page.limit === 100
+  let onRead, onChanged
+  const read = new Promise((resolve) => (onRead = resolve))
+  const changed = new Promise((resolve) => (onChanged = resolve))
+  await s.page.route(/groups\/search/, async (route) => {
+    if (!isListRequest(route.request())) return route.fallback()
+    const json = await s.post('/groups/search')
+    onRead()
+    await changed
+    await route.fulfill({ json })
+  })
+  await s.open('/admin/groups')
+  await read
+  await s.page.getByRole('link', { name: 'Groups 0' }).waitFor()
+  await s.post('/groups', { groupId: 'late', name: 'Late' })
+  await s.page.getByRole('link', { name: 'Groups 1' }).waitFor() // the page has received the live update
+  onChanged()
+  await see(/^1 group$/)
+})

@@ -35,7 +35,7 @@ test('validates a dropped file and compares it with the deployed version', async
   assert.equal(await s.page.getByRole('button', { name: 'Deploy', exact: true }).isDisabled(), true)
   const { page } = await s.post('/process-definitions/search')
   assert.equal(page.totalItems, 1, 'checking deployed something')
-  s.errors.length = 0 // the browser logs the expected request failures
+  s.allowStatus(400)
 })
 
 test('a dropped file in UTF-16 is decoded', async () => {
@@ -59,7 +59,7 @@ test('a model draft survives a reload', async () => {
   await s.page.getByRole('button', { name: 'Deploy as version 2' }).click()
   await s.page.getByText('becomes version 2').waitFor()
   await s.page.getByRole('button', { name: 'Deploy', exact: true }).click()
-  await s.page.getByText('version 2').first().waitFor()
+  await s.page.getByRole('dialog', { name: 'Deployed' }).waitFor()
 })
 
 test('saves pending edits before leaving or deploying', async () => {

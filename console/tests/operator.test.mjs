@@ -93,7 +93,7 @@ test('no page looks healthy while responses are slow or fail', async () => {
     await assertUnknown()
     restore()
   }
-  await button('Reload').click()
+  await s.reloadFailed()
   await see(/^incident for \d+ (s|min)$/)
 })
 

@@ -29,12 +29,13 @@ const s = setUpConsole(
 )
 
 async function logIn(name) {
+  await s.page.context().clearCookies()
   await s.open('/')
   await s.page.getByLabel('Username').fill(name)
   await s.page.getByLabel('Password').fill('long-enough-1')
   await s.page.keyboard.press('Enter')
   await s.page.getByRole('navigation', { name: 'Main' }).waitFor()
-  s.errors.length = 0 // the browser logs the expected request failures
+  s.allowStatus(401)
 }
 
 const areas = () => s.page.getByRole('navigation', { name: 'Main' }).getByRole('link').allTextContents()
@@ -53,7 +54,6 @@ test('hides actions that the user has no permission for', async () => {
 })
 
 test('an administrator sees all pages', async () => {
-  await s.page.context().clearCookies()
   await logIn('admin')
   assert.equal((await areas()).length, 10)
   await s.open('/processes/order')
@@ -61,7 +61,6 @@ test('an administrator sees all pages', async () => {
 })
 
 test('a restricted user receives live updates', async () => {
-  await s.page.context().clearCookies()
   await logIn('mia')
   await s.open('/processes/order')
   await s.page.getByText('R-1').waitFor() // only instances started after loading count as new
@@ -72,7 +71,6 @@ test('a restricted user receives live updates', async () => {
 })
 
 test('hides Deploy without the permission', async () => {
-  await s.page.context().clearCookies()
   await logIn('mia')
   await s.page.getByText('R-1').waitFor()
   assert.equal(await s.page.getByRole('button', { name: 'Deploy' }).count(), 0)
@@ -97,7 +95,6 @@ test('a read-only user sees no write actions', async () => {
       resourceType,
       permissionTypes,
     })
-  await s.page.context().clearCookies()
   await logIn('leo')
   await s.page
     .getByRole('link', { name: 'Open instance' })
@@ -131,7 +128,6 @@ test('a task worker claims a task, uploads a file and can download it', async ()
   await s.call('PUT', '/roles/task-worker/users/wes')
   await s.deploy(model('upload', userTask('upload', 'candidateUsers="wes"')), form('upload', { file: 'filepicker' }))
   const key = await start('upload')
-  await s.page.context().clearCookies()
   await logIn('wes')
   await s.open(`/tasks/${(await taskOf(key)).userTaskKey}`)
   await button('Assign to me').click()

@@ -43,7 +43,7 @@ test('saves, opens and deletes a filter', async () => {
   await s.page.keyboard.press('Enter')
   await s.page.getByText('Saved as Those that stopped.').waitFor()
   await s.open('/')
-  await s.page.getByText('open incidents').waitFor()
+  await s.page.getByText('2 open incidents').waitFor()
   await s.page.keyboard.press('Control+k')
   await s.page.keyboard.type('those that')
   await s.page.getByText('saved filter').waitFor()
@@ -69,11 +69,11 @@ test('the diagram shows counts and filters by element', async () => {
 test('retries selected instances with the keyboard', async () => {
   await s.open('/processes/order?state=incident')
   await s.page.getByText('2 instances of 3').waitFor()
+  await s.page.locator('tr[data-row]').first().waitFor()
   await s.page.keyboard.press('j')
   await s.page.keyboard.press('x')
   await s.page.getByText('1 selected').waitFor()
-  await s.page.getByRole('button', { name: 'Retry', exact: true }).focus()
-  await s.page.keyboard.press('Enter')
+  await s.page.getByRole('button', { name: 'Retry', exact: true, disabled: false }).press('Enter')
   await s.page.getByRole('button', { name: 'Retry 1 instance', disabled: false }).press('Enter')
   await s.page.getByText('1 instance of 3').waitFor()
 })
@@ -122,15 +122,16 @@ test('collapses the history on a small screen', async () => {
   await s.page.setViewportSize({ width: 1440, height: 900 })
 })
 
-test('keeps an instance visible while the server is unreachable', async () => {
+test('keeps an instance visible while the server is unavailable', async () => {
   const { items } = await s.post('/process-instances/search', { filter: { businessId: 'A-2' } })
   const own = `**/v2/process-instances/${items[0].processInstanceKey}`
   await s.open(`/instances/${items[0].processInstanceKey}`)
   await s.page.getByRole('heading', { name: /Instance A-2/ }).waitFor()
+  s.allowStatus(503)
   let left = 4 // one request and three retries
   const refused = new Promise((all) =>
     s.page.route(own, (route) => {
-      route.abort()
+      route.fulfill({ status: 503 })
       if (--left === 0) all()
     }),
   )
@@ -138,8 +139,6 @@ test('keeps an instance visible while the server is unreachable', async () => {
   await refused
   await s.waitIdle()
   assert.equal(await s.page.getByRole('heading', { name: /Instance A-2/ }).count(), 1)
-  await s.page.unroute(own)
-  s.errors.length = 0 // the browser logs the expected request failures
 })
 
 test('variables are added and edited as JSON', async () => {

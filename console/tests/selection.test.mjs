@@ -34,7 +34,7 @@ const listShows = (expected) =>
   }, expected)
 
 for (const path of ['/instances', '/processes/p']) {
-  test(`conditions match the right instances on ${path}`, async (t) => {
+  test(`conditions match the right instances on ${path}`, async () => {
     await s.open(path)
     for (const [expected, ...conditions] of [
       ['b', 'state incident'],
@@ -54,13 +54,11 @@ for (const path of ['/instances', '/processes/p']) {
       ['b', 'error nothing-like-this', 'error type'],
       ['cd', 'version 2'],
     ]) {
-      await t.test(conditions.join(' + '), async () => {
-        const remove = button(/^Remove /)
-        while (await remove.count()) await remove.first().dispatchEvent('click')
-        await listShows('abcd')
-        for (const text of conditions) await enter(text)
-        await listShows(expected)
-      })
+      const remove = button(/^Remove /)
+      while (await remove.count()) await remove.first().dispatchEvent('click')
+      await listShows('abcd')
+      for (const text of conditions) await enter(text)
+      await listShows(expected).catch(() => assert.fail(`${conditions.join(' + ')} must match ${expected}`))
     }
   })
 }

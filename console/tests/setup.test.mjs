@@ -3,18 +3,16 @@ import { test } from 'node:test'
 import { setUpConsole } from './harness.mjs'
 
 const s = setUpConsole(undefined, '--auth', 'on')
-const expectLoggedStatus = (status) => assert.match(s.errors.splice(0).join(), new RegExp(`status of ${status}`))
 
 test('setup requires the link with the correct key', async () => {
   await s.open('/processes')
   await s.page.getByRole('heading', { name: 'Setup key required' }).waitFor()
   await s.page.getByText('open the link that the server printed at startup').waitFor()
   assert.equal(await s.page.getByRole('alert').count(), 0)
-  expectLoggedStatus(403)
   await s.open('/setup?key=GUESSED')
   await s.page.getByRole('alert').getByText('The setup key in this URL is invalid.').waitFor()
   assert.equal(await s.page.getByRole('textbox').count(), 0)
-  expectLoggedStatus(403)
+  s.allowStatus(403)
 })
 
 test('creates the first administrator with the keyboard and logs out all tabs', async () => {
@@ -23,12 +21,13 @@ test('creates the first administrator with the keyboard and logs out all tabs', 
   await s.open(link)
   await s.page.getByRole('heading', { name: 'Create the first administrator' }).waitFor()
   assert.equal(await s.page.evaluate(() => document.documentElement.scrollWidth), 390)
-  await s.page.keyboard.type('<b>ada</b>') // the name has the focus
+  await s.page.locator('input:focus').waitFor()
+  await s.page.keyboard.type('<b>ada</b>')
   await s.page.keyboard.press('Tab')
   await s.page.keyboard.type('long-enough-1')
   await s.page.keyboard.press('Enter')
   await s.page.getByRole('alert').getByText('<b>ada</b>').waitFor() // as written, never as markup
-  expectLoggedStatus(400)
+  s.allowStatus(400)
   await s.page.setViewportSize({ width: 1440, height: 900 })
   await s.page.getByLabel('Username').fill('ada')
   await s.page.getByLabel('Password').fill('long-enough-1')
@@ -44,5 +43,5 @@ test('creates the first administrator with the keyboard and logs out all tabs', 
   await s.page.getByRole('button', { name: 'Log out' }).click()
   await s.page.getByRole('heading', { name: 'Log in' }).waitFor()
   await other.getByRole('heading', { name: 'Log in' }).waitFor() // all tabs share one session
-  expectLoggedStatus(401)
+  s.allowStatus(401)
 })

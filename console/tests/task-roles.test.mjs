@@ -265,7 +265,7 @@ test('a task worker completes a task despite slow and failing responses and a su
   assert.ok(await button(/^Complete\b/).isDisabled(), 'the form has not loaded')
   assert.deepEqual(await actions(), ['Complete'])
   recover()
-  await button('Reload').click()
+  await s.reloadFailed()
   await s.page.getByLabel('comment').fill('Fine')
 
   s.allowStatus(409)
@@ -275,7 +275,7 @@ test('a task worker completes a task despite slow and failing responses and a su
   await button(/^Complete\b/).click()
   await see('The process instance is suspended.')
   await row(/C-5.*suspended/).waitFor()
-  assert.ok(await button(/^Complete\b/).isDisabled())
+  await s.page.getByRole('button', { name: /^Complete\b/, disabled: true }).waitFor()
   await checkPage('suspended')
   await s.post(`${instance}/resumption`)
   await s.page.reload()

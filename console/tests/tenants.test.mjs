@@ -30,7 +30,7 @@ const s = setUpConsole(
     await s.page.getByLabel('Password').fill('long-enough-1')
     await s.page.keyboard.press('Enter')
     await s.page.getByRole('navigation', { name: 'Main' }).waitFor()
-    s.errors.length = 0 // the browser logs the expected request failures
+    s.allowStatus(401)
   },
   '--auth',
   'on',
@@ -39,7 +39,11 @@ const s = setUpConsole(
   admin,
 )
 
-const ids = () => s.page.locator('tr[data-row] b').allTextContents()
+async function ids() {
+  const cells = s.page.locator('tr[data-row] b')
+  await cells.first().waitFor() // rows are rendered after the total
+  return cells.allTextContents()
+}
 
 test('the tenant switcher filters all pages', async () => {
   await s.page.getByText('from-north').waitFor()
@@ -55,13 +59,14 @@ test('the tenant switcher filters all pages', async () => {
 })
 
 test('starts a process in the selected tenant', async () => {
+  await s.open('/processes')
   await s.page.getByRole('button', { name: 'Start a process' }).click()
   await s.page.getByLabel('Variables').fill('{"orderId": "N-2"}')
   await s.page.getByRole('button', { name: 'Start', exact: true }).click()
   await s.page.getByText(/active for/).waitFor()
   await s.page.getByLabel('Tenant').selectOption('South')
   await s.page.getByText('a different tenant').waitFor()
-  s.errors.length = 0 // the browser logs the expected request failures
+  s.allowStatus(404)
   await s.page.getByLabel('Tenant').selectOption('All tenants')
   await s.page.getByText(/active for/).waitFor()
 })

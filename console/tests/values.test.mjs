@@ -7,7 +7,7 @@ import { setUpConsole } from './harness.mjs'
 const big = '9007199254740993' // 2^53 + 1
 const third = '33.33333333333333333333333333'
 const s = setUpConsole(async (s) => {
-  await s.page.addInitScript(() => localStorage.setItem('me', 'ada'))
+  await s.page.addInitScript(() => location.host && localStorage.setItem('me', 'ada'))
   await s.deploy(
     model('plain', userTask()),
     model('review', userTask('review', 'assignee="ada"')),
@@ -101,7 +101,7 @@ test('claiming does not take a task from a user who claimed it first', async () 
   await submit(/assignment/, () => button('Assign to me').click(), 409)
   await s.page.getByText('Assigned to grace', { exact: true }).waitFor()
   assert.equal((await taskOf(key)).assignee, 'grace')
-  s.errors = s.errors.filter((error) => !error.includes('409'))
+  s.allowStatus(409)
 })
 
 test('numbers keep their digits through a form and its draft', async () => {

@@ -191,7 +191,7 @@ test('buffers a message without a subscription', async () => {
   await s.page.getByLabel('Variables').fill('{"text": "early"}')
   await s.page.getByRole('button', { name: 'Publish', exact: true }).click()
   await s.page.getByText('No subscription for answer with the key L-9').waitFor()
-  s.errors.length = 0 // the browser logs the expected request failures
+  s.allowStatus(404)
   await s.page.getByRole('button', { name: 'Buffer for one hour' }).click()
   await s.page.getByText('answer is buffered for one hour.').waitFor()
   const { processInstanceKey } = await s.post('/process-instances', {

@@ -72,11 +72,9 @@ test('no text of a model, a form, a variable or an id becomes markup', async () 
       pictures: [...document.querySelectorAll('img')].filter((i) => !i.closest('.task-form')).length,
     }))
     assert.deepEqual(found, { exploited: 0, handlers: 0, pictures: 0 }, path)
-    // No process can have this id.
-    if (path.startsWith('/processes/%3C')) s.errors = s.errors.filter((e) => !/status of 400/.test(e))
-    if (path.startsWith('/tasks/')) {
-      // The Content Security Policy blocks and logs handlers that fire during form-js's sanitizing.
-      s.errors = s.errors.filter((e) => !/inline event handler violates|status of 404/.test(e))
-    }
   }
+  s.allowStatus(400) // no process can have such an ID
+  s.allowStatus(404) // the image in the form
+  // The Content Security Policy blocks and logs handlers that fire during form-js's sanitizing.
+  s.errors = s.errors.filter((e) => !e.includes('inline event handler violates'))
 })

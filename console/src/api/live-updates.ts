@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react'
 import { basePath, withBasePath } from '../lib/base-path'
 import { createEmitter } from '../lib/emitter'
 import { parseJson, toJson } from '../lib/json'
-import { queryClient } from './query'
+import { invalidateLiveQueries } from './query'
 import { serverInfo } from './server-info'
 import { notifyOfNewTasks } from './task-notifications'
 
@@ -42,7 +42,7 @@ async function refresh(instances: string[] | null = null) {
     const changes = pendingChanges
     pendingChanges = undefined
     const began = performance.now()
-    await queryClient.invalidateQueries({ queryKey: ['live'], predicate: (q) => isAffected(q.queryKey, changes) })
+    await invalidateLiveQueries((q) => isAffected(q.queryKey, changes))
     await new Promise((resolve) => setTimeout(resolve, Math.min(4 * (performance.now() - began), 5000)))
   }
   isRefreshing = false

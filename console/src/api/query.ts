@@ -1,4 +1,4 @@
-import { keepPreviousData, QueryClient, useMutation, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, type Query, QueryClient, useMutation, useQuery } from '@tanstack/react-query'
 import { useRef } from 'react'
 import { notify } from '../lib/toasts'
 import { ApiError, type ApiRequest, callApi, type Operation, type ResponseOf } from './client'
@@ -45,8 +45,20 @@ export function isClientError(failure: Error | null, cachedData: unknown): failu
   return !!failure && !isUnavailable
 }
 
+// invalidateLiveQueries refetches the matching queries that receive live updates. react-query does not restart a
+// query's first request, whose response may be older than the change, so such a query is refetched when it has loaded.
+export async function invalidateLiveQueries(predicate?: (query: Query) => boolean) {
+  const filters = { queryKey: ['live'], predicate }
+  for (const query of queryClient.getQueryCache().findAll({ ...filters, fetchStatus: 'fetching' })) {
+    if (query.state.data !== undefined) continue
+    const refetch = () => queryClient.invalidateQueries({ predicate: (q) => q === query })
+    query.fetch().then(refetch, () => {}) // joins the pending request; the page shows a failure
+  }
+  await queryClient.invalidateQueries(filters)
+}
+
 // refetchLiveQueries invalidates all queries that receive live updates.
-export const refetchLiveQueries = () => queryClient.invalidateQueries({ queryKey: ['live'] })
+export const refetchLiveQueries = () => invalidateLiveQueries()
 
 // useCommand runs a write operation, refetches live queries and shows the outcome as a toast. The callbacks are kept in
 // a ref because react-query adopts new ones only after the next paint, which a fast click can precede.

@@ -60,7 +60,7 @@ interface PaletteItem {
 // CommandPalette searches page actions, instances, tasks and processes.
 export function CommandPalette() {
   const [open, setOpen] = useState(false)
-  useEffect(() => onPaletteOpen(() => setOpen(true)), [])
+  useLayoutEffect(() => onPaletteOpen(() => setOpen(true)), [])
   return open ? <PaletteDialog onClose={() => setOpen(false)} /> : null
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useLayoutEffect, useState } from 'react'
 import { type DeployedProcess, deploy, inspectFile, type ResourceFile } from '../api/deployments'
 import { refetchLiveQueries } from '../api/query'
 import { can } from '../api/server-info'
@@ -142,7 +142,7 @@ export function pickFiles(onPicked: (files: File[]) => void) {
 export function FileDropZone() {
   const [files, setFiles] = useState<File[]>()
   const [over, setOver] = useState(false)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const hasFiles = (e: DragEvent) => can('createDeployment') && e.dataTransfer?.types.includes('Files')
     const enter = (e: DragEvent) => {
       if (!hasFiles(e)) return

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
 
 interface DialogProps {
   title: string
@@ -10,7 +10,7 @@ interface DialogProps {
 // Dialog is a native modal dialog, which traps the focus and closes on Escape.
 export function Dialog({ title, onClose, children, wide }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const d = dialog.current!
     d.showModal()
     return () => d.close()

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useLayoutEffect } from 'react'
 import { createEmitter } from '../lib/emitter'
 
 // Action is a command that the current page adds to the command palette.
@@ -13,7 +13,7 @@ const pages = new Map<object, { pageTitle: string; actions: Action[] }>()
 
 // usePageActions registers actions with the command palette while the calling component is mounted.
 export function usePageActions(pageTitle: string, actions: Action[]) {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const page = {}
     pages.set(page, { pageTitle, actions })
     return () => void pages.delete(page)

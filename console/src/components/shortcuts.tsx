@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { serverInfo } from '../api/server-info'
 import { withBasePath } from '../lib/base-path'
@@ -62,7 +62,7 @@ function moveRowFocus(by: number) {
 export function useShortcuts(keys: Record<string, () => void>) {
   const latest = useRef(keys)
   latest.current = keys
-  useEffect(() => {
+  useLayoutEffect(() => {
     const press = (e: KeyboardEvent) => {
       const handler = latest.current[e.key]
       const target = e.target as HTMLElement
@@ -82,7 +82,7 @@ export function GlobalShortcuts() {
   const [shown, show] = useState(false)
   const [single, setSingle] = useState(!areShortcutsOff())
   open = () => show(true)
-  useEffect(() => {
+  useLayoutEffect(() => {
     let previousKey = ''
     const press = (e: KeyboardEvent) => {
       if ((e.ctrlKey || e.metaKey) && e.key.toLowerCase() === 'k') {

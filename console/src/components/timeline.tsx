@@ -1,4 +1,4 @@
-import { type PointerEvent, type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
+import { type PointerEvent, type ReactNode, useLayoutEffect, useState, useSyncExternalStore } from 'react'
 import { useLocation } from 'wouter'
 import { useConnectionState } from '../api/live-updates'
 import { type Counts, type Series, sum, sumSeries, useSeries } from '../api/series'
@@ -216,7 +216,7 @@ function useDrag(done: (from: number, to: number) => void) {
 
 // useEscape calls onEscape when Escape is pressed and no dialog is open.
 export function useEscape(enabled: boolean, onEscape: () => void) {
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!enabled) return
     const key = (e: KeyboardEvent) => e.key === 'Escape' && !document.querySelector('dialog[open]') && onEscape()
     window.addEventListener('keydown', key)

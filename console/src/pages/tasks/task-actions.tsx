@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import { callApi } from '../../api/client'
 import { setLocalUsername } from '../../api/current-user'
 import type { Task, TaskDetails } from '../../api/tasks'
@@ -90,7 +90,7 @@ export function TaskActions(props: TaskActionsProps) {
 // useCompleteShortcut returns a ref for the button that Ctrl+Enter clicks.
 function useCompleteShortcut() {
   const button = useRef<HTMLButtonElement>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const press = (e: KeyboardEvent) => {
       if (!(e.ctrlKey || e.metaKey) || e.key !== 'Enter' || document.querySelector('dialog[open]')) return
       e.preventDefault()
