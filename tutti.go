@@ -29,6 +29,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/backup"
 	"github.com/tutti-io/tutti/internal/storage/datadir"
 	"github.com/tutti-io/tutti/internal/storage/document"
+	"github.com/tutti-io/tutti/internal/stream"
 	"github.com/tutti-io/tutti/internal/telemetry"
 )
 
@@ -122,6 +123,8 @@ type Options struct {
 	OnDataReplaced func() error
 	// Backups is the backup directory of the tutti binary. Embedding programs use [Cluster.Backup] instead.
 	Backups *backup.Repository
+	// Exporters are the event exporters of the tutti binary. They are not a stable API.
+	Exporters []*stream.Exporter
 }
 
 // TraceExporter sends spans to an OpenTelemetry (OTLP) endpoint.
@@ -246,6 +249,8 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		GatewayDocumentOrder: o.GatewayDocumentOrder,
 		Replication:          o.Replication,
 		Traces:               o.Traces,
+		Exporters:            o.Exporters,
+		ExportingStatus:      c.maintenance.ExportingStatus,
 		APIAddress:           o.Address,
 		DocumentStores:       o.DocumentStores,
 		DocumentStore:        o.DocumentStore,

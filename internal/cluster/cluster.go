@@ -23,6 +23,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 	"github.com/tutti-io/tutti/internal/storage/document"
 	"github.com/tutti-io/tutti/internal/storage/journal"
+	"github.com/tutti-io/tutti/internal/stream"
 	"github.com/tutti-io/tutti/internal/telemetry"
 )
 
@@ -54,6 +55,9 @@ type Options struct {
 
 	Traces *telemetry.Exporter // optional span exporter
 
+	Exporters       []*stream.Exporter
+	ExportingStatus func() string // see stream.Options.Status; required with Exporters
+
 	Replication *ReplicationOptions // nil for a single node
 	APIAddress  string              // REST address advertised to other nodes
 
@@ -83,6 +87,9 @@ type Cluster struct {
 	background  *service.Group
 	relayGroup  *service.Group // stopped after the partitions, which send messages until they close
 	tasks       taskSet
+
+	exporters    *stream.Runner
+	exportSource *stream.JournalSource // nil without exporters
 
 	clockMu      sync.Mutex // held while the clock is read and changed
 	endPolls     context.CancelFunc
@@ -133,6 +140,9 @@ func open(o Options) (*Cluster, error) {
 	if err == nil {
 		err = c.openDocuments(o.FS)
 	}
+	if err == nil {
+		err = c.openExporters()
+	}
 	if err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
@@ -154,6 +164,7 @@ func open(o Options) (*Cluster, error) {
 		journal:   c.journal,
 		store:     c.store,
 		documents: c.documents,
+		exporters: c.exporters,
 		raft:      c.raft,
 		trimMu:    &c.snapshots.trimMu,
 	}
@@ -200,6 +211,9 @@ func (c *Cluster) openPartition(s *partitionHandle, epoch int64) (*partition.Par
 		Deliver:              c.relays[s.number-1].send,
 		OnBatchSearches:      c.startBatchSearches,
 		ClaimPolls:           c.jobs.claimPolls,
+	}
+	if err := c.startExport(&o); err != nil {
+		return nil, err
 	}
 	if c.opts.Traces != nil {
 		o.Traces = func(records []record.Record) { c.opts.Traces.Export(c.ID(), records) }
@@ -252,6 +266,7 @@ func (c *Cluster) close() error {
 			}
 		}
 	}
+	c.closeExporters()
 	c.relayGroup.Stop()
 	c.relayGroup.Wait()
 	c.background.Wait()

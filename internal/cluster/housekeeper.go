@@ -9,6 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/document"
 	"github.com/tutti-io/tutti/internal/storage/journal"
+	"github.com/tutti-io/tutti/internal/stream"
 )
 
 // housekeeper periodically deletes data that is no longer needed.
@@ -17,6 +18,7 @@ type housekeeper struct {
 	journal   *journal.Journal
 	store     *projection.Store
 	documents *document.Store
+	exporters *stream.Runner
 	raft      *raftNode   // nil for a single node
 	trimMu    *sync.Mutex // held by the snapshotter to pause trimming
 	trimmed   []int64     // last trimmed position, indexed by partition number - 1
@@ -38,14 +40,14 @@ func (h *housekeeper) start(background *service.Group) {
 	}
 }
 
-// trimJournal deletes the batches that are durable in the read model, unless a snapshot is in progress.
+// trimJournal deletes the batches that are exported and durable in the read model, unless a snapshot is in progress.
 func (h *housekeeper) trimJournal() {
 	if !h.trimMu.TryLock() {
 		return
 	}
 	defer h.trimMu.Unlock()
 	for n := int32(1); n <= h.opts.Partitions; n++ {
-		if upTo := h.store.Durable(n); upTo > h.trimmed[n-1] {
+		if upTo := min(h.store.Durable(n), h.exporters.TrimLimit(n)); upTo > h.trimmed[n-1] {
 			if err := h.journal.Trim(n, upTo); err != nil {
 				h.opts.Logger.Warn("cannot trim the journal", "partition", n, "error", err)
 			}

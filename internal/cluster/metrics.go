@@ -62,7 +62,8 @@ var (
 )
 
 // Describe implements prometheus.Collector.
-func (Collector) Describe(ch chan<- *prometheus.Desc) {
+func (k Collector) Describe(ch chan<- *prometheus.Desc) {
+	k.c.exporters.Describe(ch)
 	for _, d := range []*prometheus.Desc{roleDesc, processedDesc, elementsDesc, jobsDesc, incidentsDesc,
 		receivedCommandsDesc,
 		latencyDesc, instancesDesc, batchesDesc, droppedCommandsDesc, rejectedCommandsDesc, stoppedInstancesDesc,
@@ -111,6 +112,7 @@ func (k Collector) Collect(ch chan<- prometheus.Metric) {
 		}
 		gauge(healthDesc, alive, n)
 	}
+	k.c.exporters.Collect(ch)
 	var all projection.Count
 	k.c.store.Count(func(c projection.Counts) { all = c.Of(projection.ByProcess, 0) })
 	gauge(instancesDesc, float64(all.Active), "active")

@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -57,6 +58,7 @@ func assignBusinessID(tx *Tx, key int64, id string) {
 		tx.Instances.PutProcess(p)
 		tx.State.BusinessIDs.Add(p.ScopedBusinessID(), key)
 		tx.Records.EmitInstance(tx.Instances.Node(key), StateActive)
+		tx.Records.AddEvent(record.Updated)
 	}
 }
 

@@ -143,7 +143,12 @@ func (rs *Records) emitInstantEvent(scope *Node, el *bpmn.Element) {
 	}
 	rs.tx.metrics.countElement(el, elementActivated)
 	rs.tx.metrics.countElement(el, elementCompleted)
+	active := *r
+	active.State, active.EndedAt = StateActive, 0
+	rs.last = &active
+	rs.AddEvent(record.Created)
 	rs.tx.Emit(r)
+	rs.AddEvent(record.Completed)
 }
 
 // finishCompensationHandler counts an ended handler, and completes the throw event after the last one.

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -53,6 +54,7 @@ func (lc *Lifecycle) createInstance(m *Model, p *state.Process, root int64) *Nod
 	n := &Node{inst, m.Process.Root, m}
 	lc.tx.metrics.countElement(n.Element, elementActivated)
 	lc.tx.Records.emitProcessInstance(n, p, StateActive, 0)
+	lc.tx.Records.AddEvent(record.Created)
 	return n
 }
 
@@ -108,6 +110,7 @@ func (lc *Lifecycle) CreateScope(parent *Node, el *bpmn.Element, vars []byte) *N
 	n := &Node{inst, el, parent.Model}
 	lc.tx.metrics.countElement(n.Element, elementActivated)
 	lc.tx.Records.EmitInstance(n, StateActive)
+	lc.tx.Records.AddEvent(record.Created)
 	initAdHocVariables(lc.tx, n)
 	lc.tx.Variables.SetLocals(n, vars)
 	lc.subscribeScope(n)

@@ -39,6 +39,8 @@ type Options struct {
 	GatewayDocumentOrder bool
 	// KeyFloor is the highest key counter of data that was purged or replaced. New keys are above it.
 	KeyFloor int64
+	// EventKinds selects the entities whose lifecycle transitions are recorded for exporters. See record.Events.
+	EventKinds record.KindSet
 }
 
 // Engine executes the commands of one partition. It holds only configuration and caches; all durable data is in the

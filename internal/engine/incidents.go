@@ -36,6 +36,7 @@ func (ins *Incidents) Raise(n *Node, f *Failure) {
 	ins.tx.Instances.MarkDirty(n.Instance)
 	ins.tx.State.PutIncident(i)
 	ins.tx.Emit(i)
+	ins.tx.Records.AddEvent(record.Created)
 	ins.tx.out.Counts.Incidents[0]++
 	ins.adjustCount(n, +1)
 }
@@ -49,6 +50,7 @@ func (ins *Incidents) Clear(n *Node) {
 	i.State, i.ResolvedAt = stateResolved, ins.tx.now
 	ins.tx.State.DeleteIncident(i.Key)
 	ins.tx.Emit(i)
+	ins.tx.Records.AddEvent(record.Resolved)
 	ins.tx.out.Counts.Incidents[1]++
 	n.Instance.Incident = 0
 	ins.tx.Instances.MarkDirty(n.Instance)
@@ -57,10 +59,14 @@ func (ins *Incidents) Clear(n *Node) {
 
 // adjustCount changes the incident count of n and of all scopes and call activities above it.
 func (ins *Incidents) adjustCount(n *Node, delta int32) {
-	for n != nil {
+	for origin := n; n != nil; {
+		hadIncident := n.Instance.Incidents > 0
 		n.Instance.Incidents += delta
 		ins.tx.Instances.MarkDirty(n.Instance)
 		ins.tx.Records.EmitInstance(n, StateActive)
+		if n == origin || hadIncident != (n.Instance.Incidents > 0) {
+			ins.tx.Records.AddEvent(record.Updated)
+		}
 		up := n.Instance.Scope
 		if up == 0 {
 			up = ins.tx.Instances.Process(n.Instance.Key).ParentElement

@@ -180,6 +180,7 @@ func (lc *Lifecycle) remove(n *Node, state string, flows ...*bpmn.Flow) {
 	}
 	lc.tx.metrics.countEnd(n.Element, state)
 	lc.tx.Records.EmitInstance(n, state, flows...)
+	lc.tx.Records.addEndEvent(state)
 	lc.tx.Instances.remove(n.Instance)
 	if n.Instance.Compensates != 0 {
 		finishCompensationHandler(lc.tx, n.Instance.Compensates)

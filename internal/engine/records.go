@@ -13,6 +13,9 @@ type Records struct {
 	tx        *Tx
 	index     map[recordID]int // position in Outcome.Records
 	rewriting bool             // see Instances.BeginMigration
+
+	last   record.Record  // most recently emitted
+	events []record.Event // see AddEvent
 }
 
 type recordID struct {

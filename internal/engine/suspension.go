@@ -2,6 +2,7 @@ package engine
 
 import (
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -88,6 +89,7 @@ func (c *SuspendInstance) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	}
 	tx.Suspensions.put(c.Key, state.Suspension{IsSuspended: true, Since: tx.now, DefersSteps: true})
 	tx.Records.EmitInstance(n, StateActive)
+	tx.Records.AddEvent(record.Suspended)
 	tx.Schedule(n.Instance.Root, Step{Op: opSuspendScope, Key: c.Key})
 	return nil, nil
 }
@@ -117,8 +119,12 @@ func (su *Suspensions) lift(n *Node) {
 	if su.get(n.Instance.Key) == nil {
 		return
 	}
+	wasSuspended := su.IsSuspended(n.Instance.Key)
 	su.put(n.Instance.Key, state.Suspension{DefersSteps: n.Instance.Stage != state.Terminate})
 	su.tx.Records.EmitInstance(n, StateActive)
+	if wasSuspended && n.Instance.Stage != state.Terminate {
+		su.tx.Records.AddEvent(record.Resumed)
+	}
 	su.tx.Schedule(n.Instance.Root, Step{Op: opReleaseDeferred, Key: n.Instance.Key})
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
@@ -42,6 +43,7 @@ func (lc *Lifecycle) activate(scope *Node, s Step) {
 	n := &Node{inst, scope.Model.Process.Elements[s.Element], scope.Model}
 	lc.tx.metrics.countElement(n.Element, elementActivated)
 	lc.tx.Records.EmitInstance(n, StateActive)
+	lc.tx.Records.AddEvent(record.Created)
 	switch {
 	case s.Loop > 0:
 		inst.Payload = nil

@@ -76,6 +76,7 @@ func (tx *Tx) End() *Outcome {
 	tx.Instances.Flush()
 	tx.Scheduler.flush()
 	tx.metrics.emit()
+	tx.Records.flushEvents()
 	tx.out.HasQueuedSteps, tx.out.ServedBefore = tx.meta.WaitingQueues > 0, tx.engine.foregroundCursor
 	if !tx.out.HasQueuedSteps {
 		tx.out.ServedBefore = tx.meta.LastTicket + 1
@@ -111,7 +112,9 @@ func (tx *Tx) NewKey() int64 {
 }
 
 // Emit sends an entity's new value to the read model. Only its last value in the transaction is kept.
+// A record that AddEvent refers to must not be changed afterwards.
 func (tx *Tx) Emit(r record.Record) {
+	tx.Records.last = r
 	if tx.engine.tuning.OnEmit != nil {
 		tx.engine.tuning.OnEmit(r)
 	}

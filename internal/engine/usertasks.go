@@ -44,6 +44,7 @@ func (ut *UserTasks) beginTransition(
 	t.State = transitionStates[event]
 	ut.tx.State.PutUserTask(t)
 	ut.Emit(t)
+	ut.tx.Records.AddEvent(record.Action(event.String()))
 	ut.tx.State.PutTransition(t.Key, tr)
 	ut.continueTransition(n)
 	return deferred
@@ -101,6 +102,7 @@ func (ut *UserTasks) commitTransition(n *Node, t *state.UserTask, tr *state.Tran
 		(assignee != t.Assignee || event == bpmn.TaskCreating || event == bpmn.TaskAssigning) {
 		ut.tx.metrics.countAssignee(t.TenantID, assignee)
 	}
+	oldAssignee := t.Assignee
 	t.UserTask = tr.Target
 	switch event {
 	case bpmn.TaskCompleting:
@@ -116,6 +118,7 @@ func (ut *UserTasks) commitTransition(n *Node, t *state.UserTask, tr *state.Tran
 		t.State = taskCreated
 		ut.tx.State.PutUserTask(t)
 		ut.Emit(t)
+		ut.tx.Records.addTaskEvents(event, oldAssignee, t.Assignee)
 		if len(tr.Variables) > 0 {
 			ut.tx.Variables.set(n, tr.Variables, tr.Local)
 		}
@@ -207,6 +210,7 @@ func (ut *UserTasks) applyListenerResult(n *Node, t *state.UserTask, tr *state.T
 		t.State = taskCreated
 		ut.tx.State.PutUserTask(t)
 		ut.Emit(t)
+		ut.tx.Records.AddEvent(record.Denied)
 		ut.tx.Reply(tr.Request, nil,
 			Reject(InvalidState, "The %s of user task %d was denied by a task listener. Reason: '%s'.",
 				deniableTransitions[bpmn.TaskListenerEvent(tr.Event)], t.Key, r.Reason))
@@ -259,6 +263,7 @@ func (ut *UserTasks) Emit(t *state.UserTask) {
 func (ut *UserTasks) finish(n *Node, t *state.UserTask, st string) {
 	t.State, t.CompletedAt = st, ut.tx.now
 	ut.Emit(t)
+	ut.tx.Records.addEndEvent(st)
 	ut.tx.State.DeleteUserTask(t.Key)
 	n.Instance.UserTask = 0
 	ut.tx.Instances.MarkDirty(n.Instance)

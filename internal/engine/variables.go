@@ -55,6 +55,11 @@ func (vs *Variables) write(n *Node, name string, old *state.Variable, next state
 	if old == nil || !bytes.Equal(old.Value, next.Value) {
 		vs.tx.conditions.recordChange(n, name, old == nil)
 		vs.Emit(n, name, &next)
+		if old == nil {
+			vs.tx.Records.AddEvent(record.Created)
+		} else {
+			vs.tx.Records.AddEvent(record.Updated)
+		}
 	}
 	vs.tx.Scheduler.bytesWritten += len(next.Value) + len(next.BeforeMapping)
 	vs.tx.State.PutVariable(n.Instance.Key, name, &next)

@@ -24,7 +24,7 @@ var layers = [][]string{
 	{"internal/engine/audit", "internal/engine/deployment", "internal/engine/globaltables",
 		"internal/engine/modification"},
 	{"internal/engine/migration", "objectstore", "internal/s3test"},
-	{"internal/engine/batchop"},
+	{"internal/engine/batchop", "internal/stream"},
 	{"internal/engine/commands"},
 	{"internal/cluster/partition", "internal/readmodel/projection"},
 	{"internal/readmodel/search", "internal/storage/datadir", "internal/postgres/readmodel"},

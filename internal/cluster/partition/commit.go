@@ -9,6 +9,7 @@ import (
 type pendingCommit struct {
 	journal   *journal.Batch // nil if the batch wrote nothing
 	out       *engine.Outcome
+	time      int64    // execution time in Unix milliseconds
 	isRound   bool     // whether the batch was a scheduling round
 	permits   []permit // limiter capacity held by the batch's commands
 	responses []response
@@ -78,6 +79,10 @@ func (p *Partition) publish(c *pendingCommit) error {
 		if err := p.opts.Feed(c.out.Position, c.out.Records); err != nil {
 			return err
 		}
+	}
+	if p.opts.OnDurable != nil {
+		p.opts.OnDurable(
+			journal.Entry{Partition: p.opts.Number, Position: c.out.Position, Time: c.time, Records: c.out.Records})
 	}
 	if p.opts.Traces != nil {
 		p.opts.Traces(c.out.Records)

@@ -219,7 +219,7 @@ func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) er
 	out := tx.End()
 	p.rounds.hasQueuedSteps, p.rounds.roundStalled = out.HasQueuedSteps, e.isRound && out.Position == 0
 	p.clock, p.pinned = tx.Clock()
-	c := &pendingCommit{out: out, isRound: e.isRound, permits: make([]permit, len(e.batch))}
+	c := &pendingCommit{out: out, time: tx.Now(), isRound: e.isRound, permits: make([]permit, len(e.batch))}
 	for i, r := range e.batch {
 		c.permits[i] = permit{r.priority, r.size, r}
 	}

@@ -35,6 +35,10 @@ type Options struct {
 	KeyFloor             int64       // see engine.Options
 	Paused               bool        // see Partition.SetPaused
 
+	EventKinds   record.KindSet      // see engine.Options
+	OnDurable    func(journal.Entry) // optional; receives durable batches in order and must not block
+	CheckBacklog func() error        // optional; rejects commands that start work
+
 	Feed             func(position int64, records []record.Record) error // receives durable records in order
 	Traces           func([]record.Record)                               // receives durable records; must not block
 	Lag              func() time.Duration                                // returns the read model's lag
@@ -139,6 +143,7 @@ func Open(o Options) (*Partition, error) {
 			IDPattern:            o.IDPattern,
 			GatewayDocumentOrder: o.GatewayDocumentOrder,
 			KeyFloor:             o.KeyFloor,
+			EventKinds:           o.EventKinds,
 		}),
 		limiter:    newLimiter(o.Lag),
 		commits:    make(chan *pendingCommit, pipelineDepth),
@@ -256,6 +261,12 @@ func (p *Partition) submit(r *request) error {
 	}
 	if p.opts.CheckSpace != nil {
 		if err := p.opts.CheckSpace(r.priority); err != nil {
+			p.stats.Dropped.Add(1)
+			return err
+		}
+	}
+	if p.opts.CheckBacklog != nil && r.priority == Starting {
+		if err := p.opts.CheckBacklog(); err != nil {
 			p.stats.Dropped.Add(1)
 			return err
 		}

@@ -39,6 +39,7 @@ func (m *plan) move(move *instanceMove) *engine.Node {
 	m.moveOwnedEntities(n)
 	tx.Subscriptions.Open(n, move.newEvents)
 	tx.Records.EmitInstance(n, engine.StateActive)
+	tx.Records.AddEvent(record.Migrated)
 	tx.Records.EmitWaitState(n)
 	tx.Instances.EndMigration()
 	return n
@@ -218,6 +219,7 @@ func (m *plan) moveOwnedEntities(n *engine.Node) {
 		move(&t.UserTask)
 		tx.State.PutUserTask(t)
 		tx.UserTasks.Emit(t)
+		tx.Records.AddEvent(record.Migrated)
 		if tr := tx.State.Transition(t.Key); tr != nil {
 			started := int(tr.Finished)
 			if n.Instance.Job != 0 {
@@ -239,6 +241,7 @@ func (m *plan) moveOwnedEntities(n *engine.Node) {
 		i.DefinitionKey, i.DefinitionID, i.ElementID = def.Key, def.ID, n.Element.ID
 		tx.State.PutIncident(i)
 		tx.Emit(i)
+		tx.Records.AddEvent(record.Migrated)
 	}
 	if n.Instance.HasLocals {
 		tx.State.EachVariable(n.Instance.Key, func(name string, v *state.Variable) bool {

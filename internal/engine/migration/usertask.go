@@ -7,6 +7,7 @@ import (
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -57,4 +58,8 @@ func replaceJob(tx *engine.Tx, n *engine.Node, t *state.UserTask) {
 	tx.Instances.MarkDirty(n.Instance)
 	tx.State.PutUserTask(t)
 	tx.UserTasks.Emit(t)
+	tx.Records.AddEvent(record.Created)
+	if t.Assignee != "" {
+		tx.Records.AddEvent(record.Assigned)
+	}
 }

@@ -38,6 +38,7 @@ const (
 	KindAudit                Kind = 19
 	KindClusterVariable      Kind = 20
 	KindMetrics              Kind = 21
+	KindEvents               Kind = 29
 	KindBatchOperation       Kind = 40
 	KindBatchItem            Kind = 41
 	KindAgentDefinition      Kind = 50
@@ -105,6 +106,8 @@ func New(k Kind) Record {
 		return new(ClusterVariable)
 	case KindMetrics:
 		return new(Metrics)
+	case KindEvents:
+		return new(Events)
 	}
 	return nil
 }

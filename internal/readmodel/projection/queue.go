@@ -22,6 +22,7 @@ const retryDelay = 500 * time.Millisecond
 // Feed queues a durable batch. It blocks while the queue is full, skips a batch that was already fed, and returns an
 // error if there is a gap in the positions.
 func (s *Store) Feed(b Batch) error {
+	b.Records, _ = record.SplitEvents(b.Records)
 	item := queuedBatch{Batch: b, bytes: estimateSize(b.Records)}
 	s.mu.Lock()
 	defer s.mu.Unlock()

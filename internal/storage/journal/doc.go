@@ -18,6 +18,7 @@
 // Key layout:
 //
 //	partition (2 bytes) | ...                          state, see package state
+//	0xfffb | partition (2 bytes) | consumer            cursors and writer ids
 //	0xfffc ...                                         replication metadata
 //	0xfffd, 0xfffe                                     cluster identity
 //	0xffff | partition (2 bytes) | position (8 bytes)  time (8 bytes) and records

@@ -183,6 +183,8 @@ type Entry struct {
 	Position  int64
 	Time      int64 // execution time in Unix milliseconds
 	Records   []record.Record
+	// Writer distinguishes entries that have the same position after a restore. Read leaves it 0; see Writers.
+	Writer uint64
 }
 
 // Read calls visit with the entries of a partition's log from a position on, in order.
