@@ -8,9 +8,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"mime"
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 
 	gooidc "github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
@@ -131,14 +134,33 @@ func (p *Provider) fetchUserInfo(ctx context.Context, accessToken string) (claim
 	defer response.Body.Close()
 	switch response.StatusCode {
 	case http.StatusOK:
-		decoder := json.NewDecoder(response.Body)
-		decoder.UseNumber()
-		err = decoder.Decode(&claims)
-		return claims, err
+		return p.decodeUserInfo(ctx, response)
 	case http.StatusUnauthorized, http.StatusForbidden:
 		return nil, nil
 	}
 	return nil, errors.New(response.Status)
+}
+
+// decodeUserInfo reads a UserInfo response, which is JSON or a signed JWT. The JWT must name the issuer and the client,
+// but needs no expiry (OpenID Connect Core, section 5.3.2).
+func (p *Provider) decodeUserInfo(ctx context.Context, response *http.Response) (claims Claims, err error) {
+	if mediaType, _, _ := mime.ParseMediaType(response.Header.Get("Content-Type")); mediaType != "application/jwt" {
+		decoder := json.NewDecoder(response.Body)
+		decoder.UseNumber()
+		err = decoder.Decode(&claims)
+		return claims, err
+	}
+	token, err := io.ReadAll(io.LimitReader(response.Body, maxTokenBytes+1))
+	if err != nil {
+		return nil, err
+	}
+	if claims, err = p.verifyIssuer(ctx, strings.TrimSpace(string(token))); err != nil {
+		return nil, err
+	}
+	if audience := stringList(claims["aud"]); !slices.Contains(audience, p.config.ClientID) {
+		return nil, fmt.Errorf("the audience is %v, expected %q", audience, p.config.ClientID)
+	}
+	return claims, nil
 }
 
 // LogoutURL returns the URL that ends a user's session at the provider and then redirects to returnURL (OpenID Connect

@@ -3,6 +3,7 @@ package oidc
 import (
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strings"
 	"testing"
@@ -171,4 +172,29 @@ func basicAsForm(next http.Handler) http.Handler {
 		}
 		next.ServeHTTP(w, r)
 	})
+}
+
+func TestSignedUserInfo(t *testing.T) {
+	i := newIssuer(t)
+	sign := func(k jose.JSONWebKey, issuer, audience string) string {
+		return i.token(k, jose.RS256, nil, map[string]any{"iss": issuer, "aud": audience, "sub": "ada", "role": "ops"})
+	}
+	for name, token := range map[string]string{
+		"valid":          sign(first, i.url, "tutti"),
+		"unknown key":    sign(second, i.url, "tutti"),
+		"another issuer": sign(first, "https://login.example.com", "tutti"),
+		"another client": sign(first, i.url, "other"),
+	} {
+		userInfo := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", "application/jwt; charset=utf-8")
+			_, _ = w.Write([]byte(token + "\n"))
+		}))
+		t.Cleanup(userInfo.Close)
+		i.idToken = i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": "tutti", "nonce": "n"}))
+		claims, _, err := i.provider(Config{ClientID: "tutti", UserInfoURL: userInfo.URL}).
+			Finish(t.Context(), Attempt{State: "s", Nonce: "n"}, url.Values{"state": {"s"}, "code": {"c"}})
+		if isValid := name == "valid"; (err == nil) != isValid || (claims["role"] == "ops") != isValid {
+			t.Errorf("%s: got %v, %v", name, claims, err)
+		}
+	}
 }

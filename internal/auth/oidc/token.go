@@ -44,6 +44,15 @@ func (p *Provider) Verify(ctx context.Context, token string) (Claims, error) {
 
 // verifyJWT checks a token's format, signature, issuer and validity period.
 func (p *Provider) verifyJWT(ctx context.Context, token string) (Claims, error) {
+	claims, err := p.verifyIssuer(ctx, token)
+	if err != nil {
+		return nil, err
+	}
+	return claims, p.checkTimes(claims)
+}
+
+// verifyIssuer checks a token's format, signature and issuer.
+func (p *Provider) verifyIssuer(ctx context.Context, token string) (Claims, error) {
 	if len(token) > maxTokenBytes {
 		return nil, fmt.Errorf("the token exceeds %d bytes", maxTokenBytes)
 	}
@@ -83,7 +92,7 @@ func (p *Provider) verifyJWT(ctx context.Context, token string) (Claims, error) 
 	if claims["iss"] != p.config.Issuer && !p.config.AnyIssuer {
 		return nil, fmt.Errorf("the issuer is %q, expected %q", claims["iss"], p.config.Issuer)
 	}
-	return claims, p.checkTimes(claims)
+	return claims, nil
 }
 
 // verifySignature returns the payload if one of the keys signed it.
