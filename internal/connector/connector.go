@@ -19,6 +19,9 @@ type Options struct {
 	Proxies Proxies
 	Limit   int64 // maximum bytes of a response or webhook body; defaults to 4 MiB
 	Logger  *slog.Logger
+
+	// Substituted tracks the stores from which the gateway substitutes secrets in jobs, so that they can be redacted.
+	Substituted *secretstore.History
 }
 
 // defaultBodyLimit matches the API's default request size limit.
@@ -43,7 +46,8 @@ func Start(o Options) (*Connectors, error) {
 		o.Secrets = secretstore.Map{}
 	}
 	x := newHTTPSender(newProxyRouter(&o.Egress, o.Proxies), o.Limit)
-	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, models: &inputCache{cluster: o.Cluster}, sender: x}
+	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, substituted: o.Substituted,
+		models: &inputCache{cluster: o.Cluster}, sender: x}
 	in := &webhookHandler{
 		cluster:  o.Cluster,
 		secrets:  o.Secrets,

@@ -41,7 +41,9 @@ func startProxy(t *testing.T) (Proxies, chan string) {
 	t.Cleanup(server.Close)
 	host, port, _ := net.SplitHostPort(server.Listener.Addr().String())
 	values := map[string]string{"HOST": host, "PORT": port, "USER": "u", "PASSWORD": "p", "HOSTS": "*.intern|127.*"}
-	proxies, err := ProxiesFromEnvironment(func(name string) string { return values[name[strings.LastIndex(name, "_")+1:]] })
+	proxies, err := ProxiesFromEnvironment(func(name string) string {
+		return values[name[strings.LastIndex(name, "_")+1:]]
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,7 +52,8 @@ func startProxy(t *testing.T) (Proxies, chan string) {
 
 func fakeLookupIP(_ context.Context, _, host string) ([]netip.Addr, error) {
 	address, err := netip.ParseAddr(
-		strings.NewReplacer("public.test", "8.8.8.8", "private.test", "10.0.0.1", "meta.test", "169.254.169.254").Replace(host))
+		strings.NewReplacer("public.test", "8.8.8.8", "private.test", "10.0.0.1",
+			"meta.test", "169.254.169.254").Replace(host))
 	if err != nil {
 		return nil, err
 	}

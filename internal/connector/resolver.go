@@ -68,7 +68,7 @@ func (sr *secretResolver) resolveInputs(mappings []bpmn.Mapping, variables feel.
 		}
 		inputs, scope = withPath(inputs, m.Target, marked), withPath(scope, m.Target, marked)
 	}
-	return mapStrings(inputs, markers.toSecrets), sr.markClusterVariableSecrets(mappings, inputs)
+	return mapStrings(inputs, markers.toSecrets), nil
 }
 
 // markInput returns an input's value with a marker in place of each reference that comes from the model. given is the

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/client"
+	"github.com/tutti-io/tutti/internal/connector"
+	"github.com/tutti-io/tutti/internal/secretstore"
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
@@ -18,7 +20,11 @@ body = =camunda.secrets.KEY + " {{secrets.PATH}} " + u
 }
 
 func TestSubstitutedSecretsAreRedacted(t *testing.T) {
-	w := open(t, nil)
+	w := open(t, func(o *connector.Options) { // the gateway reads the secret, which is then rotated
+		o.Substituted = &secretstore.History{}
+		_, _ = o.Substituted.Track(secrets).Lookup(t.Context(), "KEY")
+		o.Secrets = secretstore.Map{"KEY": "rotated"}
+	})
 	create := httptest.NewRequest("POST", "http://localhost/v2/cluster-variables/global",
 		strings.NewReader(`{"name":"key","kind":"SECRET_REFERENCE","value":"camunda.secrets.KEY"}`))
 	create.Header.Set("Content-Type", "application/json")

@@ -77,36 +77,27 @@ func (sr *secretResolver) withSecretContext(e *feel.Expression, vars feel.Variab
 	}), err
 }
 
-// markClusterVariableSecrets marks the secrets as sensitive that the gateway substituted in values from cluster
-// variables. The model does not name them, so it searches the inputs for the value of every secret.
-func (sr *secretResolver) markClusterVariableSecrets(mappings []bpmn.Mapping, inputs feel.Value) error {
-	if !readsClusterVariables(mappings) {
-		return nil
-	}
+// markSubstituted marks the secrets as sensitive that the gateway substituted in a job's inputs. The store cannot
+// identify them: the model does not name those from cluster variables, and any may have been rotated since.
+func (sr *secretResolver) markSubstituted(substituted *secretstore.History, inputs feel.Value) {
 	var texts strings.Builder
 	mapStrings(inputs, func(text string) string {
 		texts.WriteString(text)
 		return text
 	})
-	names, err := sr.secrets.Names(context.Background())
-	for _, name := range names {
-		value, err := sr.secrets.Lookup(context.Background(), name)
-		if err == nil && strings.Contains(texts.String(), value) {
-			sr.markSensitive(value)
-		}
+	for _, value := range substituted.FindIn(texts.String()) {
+		sr.markSensitive(value)
 	}
-	return err
 }
 
-func readsClusterVariables(mappings []bpmn.Mapping) bool {
-	for _, m := range mappings {
-		if m.Source.Parsed == nil {
-			continue
-		}
-		for _, r := range m.Source.Parsed.References(secret.Root) {
-			if len(r.Path) == 1 || r.Path[1] == "vars" {
-				return true
-			}
+// mayReadSecrets reports whether m refers to camunda.secrets or to cluster variables.
+func mayReadSecrets(m bpmn.Mapping) bool {
+	if m.Source.Parsed == nil {
+		return false
+	}
+	for _, r := range m.Source.Parsed.References(secret.Root) {
+		if len(r.Path) == 1 || r.Path[1] == "vars" || r.Path[1] == "secrets" {
+			return true
 		}
 	}
 	return false

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/url"
 	"path"
+	"slices"
 
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/feel"
@@ -20,10 +21,11 @@ const concurrency = 32
 
 // httpWorker handles the jobs of the HTTP connector.
 type httpWorker struct {
-	cluster *client.Client
-	secrets secretstore.Store
-	models  *inputCache
-	sender  *httpSender
+	cluster     *client.Client
+	secrets     secretstore.Store
+	substituted *secretstore.History
+	models      *inputCache
+	sender      *httpSender
 }
 
 // handle is the job handler.
@@ -75,7 +77,11 @@ func (c *httpWorker) inputs(ctx context.Context, job *client.Job, secrets *secre
 	if err != nil {
 		return feel.Null, err
 	}
-	return secrets.resolveInputs(mappings, feel.TrustedJSON(job.Variables.Raw()))
+	inputs, err := secrets.resolveInputs(mappings, feel.TrustedJSON(job.Variables.Raw()))
+	if c.substituted != nil && slices.ContainsFunc(mappings, mayReadSecrets) {
+		secrets.markSubstituted(c.substituted, inputs)
+	}
+	return inputs, err
 }
 
 // withPath returns a copy of the context v with value set at the target path.

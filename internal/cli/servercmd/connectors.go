@@ -28,7 +28,7 @@ func connectorOptions(cfg config.Config, secrets secretStores) (o connector.Opti
 	if o.Egress.Deny, err = connector.ParseHosts(cfg.Connectors.Deny); err != nil {
 		return o, fmt.Errorf("tutti.connectors.deny: %w", err)
 	}
-	o.Secrets, o.Limit, o.Logger = secrets.all(), cfg.MaxBodySize, slog.Default()
+	o.Secrets, o.Substituted, o.Limit, o.Logger = secrets.all(), secrets.history, cfg.MaxBodySize, slog.Default()
 	return o, nil
 }
 

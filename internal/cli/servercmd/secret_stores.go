@@ -9,7 +9,10 @@ import (
 )
 
 // secretStores holds the server's secrets, separated by whether the API can list and reveal them.
-type secretStores struct{ revealable, jobOnly secretstore.Chain }
+type secretStores struct {
+	revealable, jobOnly secretstore.Chain
+	history             *secretstore.History // the values read from both; nil without connectors
+}
 
 // openSecretStores returns the configured stores after checking that they are readable.
 func openSecretStores(ctx context.Context, cfg config.Config, environ []string) (s secretStores, err error) {
@@ -30,7 +33,12 @@ func openSecretStores(ctx context.Context, cfg config.Config, environ []string) 
 		s.jobOnly = append(s.jobOnly, secretstore.FromEnvironment(environ, cfg.Connectors.SecretPrefix))
 	}
 	if cfg.Secrets.ExposeConnectorSecrets {
-		return secretStores{revealable: s.all()}, nil
+		s = secretStores{revealable: s.all()}
+	}
+	if cfg.Connectors.Enabled {
+		s.history = &secretstore.History{}
+		s.revealable = secretstore.Chain{s.history.Track(s.revealable)}
+		s.jobOnly = secretstore.Chain{s.history.Track(s.jobOnly)}
 	}
 	return s, nil
 }
