@@ -15,7 +15,8 @@ import (
 
 func (d commandDriver) enableUniqueBusinessIDs() {
 	for _, p := range d.partitions {
-		p.engine = commands.NewEngine(engine.Options{Partition: p.number, Partitions: int32(len(d.partitions)), UniqueBusinessIDs: true})
+		p.engine = commands.NewEngine(engine.Options{Partition: p.number, Partitions: int32(len(d.partitions)),
+			UniqueBusinessIDs: true})
 	}
 }
 

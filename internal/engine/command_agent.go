@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
@@ -67,7 +68,7 @@ func (c *CreateAgent) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		CreatedAt:       tx.now,
 	}
 	a.Configuration, r = c.initialConfiguration()
-	if r = cmp.Or(r, c.checkBounds(a)); r != nil {
+	if r = cmp.Or(r, c.reserveHistory(tx, a, j)); r != nil {
 		return nil, r
 	}
 	a.Key = tx.NewKey()
@@ -122,7 +123,7 @@ func (c *UpdateAgent) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if r != nil {
 		return nil, r
 	}
-	if r := cmp.Or(checkAgentReporter(tx, a, j), c.checkBounds(a)); r != nil {
+	if r := cmp.Or(checkAgentReporter(tx, a, j), c.reserveHistory(tx, a, j)); r != nil {
 		return nil, r
 	}
 	a.Status = cmp.Or(c.Status, a.Status)
@@ -172,20 +173,31 @@ func (c *AgentReport) findJob(tx *Tx) (*Node, *record.Job, *Rejection) {
 	return n, j, nil
 }
 
-func (c *AgentReport) checkBounds(a *record.AgentInstance) *Rejection {
-	if items := int(a.Items) + len(c.History); items > maxAgentItems {
+// reserveHistory adds the number and size of the report's new items to a, unless they exceed its bounds.
+func (c *AgentReport) reserveHistory(tx *Tx, a *record.AgentInstance, j *record.Job) *Rejection {
+	items, size, seen := a.Items, a.PendingBytes, map[string]bool{}
+	for i := range c.History {
+		item := &c.History[i]
+		if !seen[item.ID] && !c.isDuplicate(tx.State.Agents.ItemByID(a.Key, item.ID), j) {
+			items, size, seen[item.ID] = items+1, size+int64(len(codec.Encode(item))), true
+		}
+	}
+	if items > maxAgentItems {
 		return Reject(InvalidArgument, "An agent instance can have %d history items, but this report would make it %d. "+
 			"Continue with a new agent instance.", maxAgentItems, items)
-	}
-	size := a.PendingBytes
-	for i := range c.History {
-		size += int64(len(codec.Encode(&c.History[i])))
 	}
 	if size > maxAgentPendingBytes {
 		return Reject(InvalidArgument, "A job can report %d bytes of history, but this report would make it %d. "+
 			"Store large content as documents.", maxAgentPendingBytes, size)
 	}
+	a.Items, a.PendingBytes = items, size
 	return nil
+}
+
+// isDuplicate reports whether earlier, which may be nil, makes another item with its id a duplicate.
+func (c *AgentReport) isDuplicate(earlier *state.AgentItemRef, j *record.Job) bool {
+	return earlier != nil && (earlier.Committed ||
+		earlier.Job == j.Key && (earlier.LeaseToken == c.LeaseToken || earlier.LeaseToken == j.LeaseToken))
 }
 
 // apply adds the validated report of job j to a and saves it.
@@ -210,12 +222,9 @@ func (c *AgentReport) addItem(
 	switch earlier := tx.State.Agents.ItemByID(a.Key, item.ID); {
 	case earlier == nil:
 		a.Usage.Add(item.Body.Usage)
-	case earlier.Committed,
-		earlier.Job == j.Key && (earlier.LeaseToken == c.LeaseToken || earlier.LeaseToken == j.LeaseToken):
+	case c.isDuplicate(earlier, j):
 		return ReportedItem{ID: item.ID, Key: earlier.Key, IsDuplicate: true}
 	}
-	a.Items++
-	a.PendingBytes += int64(len(codec.Encode(item)))
 	item.Key, item.AgentInstance, item.CommitStatus = tx.NewKey(), a.Key, "PENDING"
 	item.ProcessInstance, item.DefinitionID, item.TenantID = a.ProcessInstance, a.Definition.ID, a.TenantID
 	item.ElementInstance, item.Job, item.LeaseToken = j.ElementInstance, j.Key, c.LeaseToken

@@ -42,18 +42,22 @@ func runsCancelListeners(i *state.Instance) bool {
 	return i.Scope == 0 && i.Stage == state.Terminate && i.Tokens == 0
 }
 
-// findCancelListener returns the key of a process instance at or below i that waits for a cancel listener, or 0.
-func findCancelListener(tx *Tx, i *state.Instance) int64 {
-	switch {
-	case runsCancelListeners(i):
-		return i.Key
-	case i.Called != 0:
-		return findCancelListener(tx, tx.Instances.Get(i.Called))
-	case i.Tokens > 0:
-		for _, child := range tx.Instances.Children(i.Key) {
-			if process := findCancelListener(tx, tx.Instances.Get(child)); process != 0 {
-				return process
-			}
+// maxCancelListenerSearch bounds the element instances that findCancelListener reads. A listener that it misses still
+// runs, because a forced termination does not interrupt cancel listeners.
+const maxCancelListenerSearch = 256
+
+// findCancelListener returns the key of a process instance at or below root that waits for a cancel listener, or 0.
+func findCancelListener(tx *Tx, root *state.Instance) int64 {
+	tx.Instances.Flush()
+	keys := []int64{root.Key}
+	for next := 0; next < len(keys); next++ {
+		switch i, room := tx.Instances.Get(keys[next]), maxCancelListenerSearch-len(keys); {
+		case runsCancelListeners(i):
+			return i.Key
+		case i.Called != 0: // at most one per element instance, so it needs no room
+			keys = append(keys, i.Called)
+		case i.Tokens > 0 && room > 0:
+			keys = append(keys, tx.State.ChildrenAfter(i.Key, 0, room)...)
 		}
 	}
 	return 0

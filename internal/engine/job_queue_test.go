@@ -80,7 +80,8 @@ func (d commandDriver) create(businessID, variables string) int64 {
 
 func (d commandDriver) activate(limit int, withLease bool) []engine.ActivatedJob {
 	d.t.Helper()
-	return d.accept(&engine.ActivateJobs{Type: "a", Timeout: 1000, Max: limit, WithLease: withLease}).(*engine.Activated).Jobs
+	return d.accept(&engine.ActivateJobs{Type: "a", Timeout: 1000, Max: limit,
+		WithLease: withLease}).(*engine.Activated).Jobs
 }
 
 // expectRecords compares the non-empty descriptions of the records of type R, oldest first.
@@ -108,7 +109,8 @@ c -> rule d type=a jobpriority="=n + 1"`)
 	expectRecords(d, "0 2147483647 -2147483648 0", func(j *record.Job) string { return fmt.Sprint(j.Priority) })
 	expectRecords(d, "d", func(i *record.Incident) string { return i.ElementID })
 	for _, invalid := range []string{"high", "1.5", "2147483648", `"=1 +"`} {
-		for _, model := range []string{"process q jobpriority=%s\nstart s", "process q\nstart s -> service a type=a jobpriority=%s"} {
+		for _, model := range []string{"process q jobpriority=%s\nstart s",
+			"process q\nstart s -> service a type=a jobpriority=%s"} {
 			_, r, _ := d.deploy(fileOf(t, "q.bpmn", fmt.Sprintf(model, invalid)))
 			if r == nil || !strings.Contains(r.Error(), "priority") {
 				t.Errorf("priority %s: got %v", invalid, r)
@@ -157,7 +159,9 @@ func TestActivationOrderMatchesSortedList(t *testing.T) {
 					j.activated = false
 				}
 			default:
-				slices.SortFunc(jobs, func(a, b *job) int { return cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(a.key, b.key)) })
+				slices.SortFunc(jobs, func(a, b *job) int {
+					return cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(a.key, b.key))
+				})
 				limit, withLease := 1+random.IntN(20), action < 20
 				var got, want []int64
 				for _, j := range jobs {
@@ -198,7 +202,8 @@ func TestJobLeaseFencesEarlierActivations(t *testing.T) {
 	for _, token := range []string{"", first.LeaseToken} {
 		for _, cmd := range []engine.Command{&engine.CompleteJob{Key: key, LeaseToken: token},
 			&engine.FailJob{Key: key, LeaseToken: token}, &engine.ThrowError{Key: key, LeaseToken: token}} {
-			if text := d.reject(cmd, "INVALID_STATE"); strings.Contains(text, latest) || strings.Contains(text, first.LeaseToken) {
+			if text := d.reject(cmd, "INVALID_STATE"); strings.Contains(text, latest) ||
+				strings.Contains(text, first.LeaseToken) {
 				t.Errorf("the rejection reveals a token: %s", text)
 			}
 		}

@@ -57,3 +57,22 @@ func TestMessageReadsOneSubscriptionPerProcess(t *testing.T) {
 		t.Errorf("a message reads %d rows where 5 wait for it, and %d where 304 do", reads[5], reads[300])
 	}
 }
+
+func TestSecondCancellationDoesNotReadWholeInstance(t *testing.T) {
+	reads := map[int]int{}
+	for _, tasks := range []int{300, 600} {
+		n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "canceling")
+		n.skipChecks = true
+		tuning := n.partitions[0].engine.Tuning()
+		tuning.StepLimit = engine.MaxCommandSteps
+		n.mustDeploy(`start s -> user u when.canceling=listener each="=for i in 1..n return i"`)
+		d := commandDriver{t: t, testCluster: n.testCluster}
+		cancel := &engine.CancelInstance{Key: d.create("", fmt.Sprintf(`{"n":%d}`, tasks))}
+		d.accept(cancel)
+		tuning.StepLimit, tuning.ScanChunk = 1, 1
+		_, reads[tasks] = n.measureReads(func(tx *engine.Tx) { tx.Process(cancel, engine.Call{}) })
+	}
+	if reads[600] > reads[300]+20 {
+		t.Errorf("it reads %d rows with 300 waiting tasks, and %d with 600", reads[300], reads[600])
+	}
+}

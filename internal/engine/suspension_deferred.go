@@ -143,7 +143,8 @@ func (su *Suspensions) hasOtherSteps(root int64) bool {
 	if slices.ContainsFunc(sc.pending[sc.started:], isOther) || slices.ContainsFunc(queue.unflushed, isOther) {
 		return true
 	}
-	for row := queue.header.First; row != 0 && row <= min(queue.header.Last, queue.header.First+maxInspectedRows); row++ {
+	last := min(queue.header.Last, queue.header.First+maxInspectedRows-1)
+	for row := queue.header.First; row != 0 && row <= last; row++ {
 		if slices.ContainsFunc(DecodeSteps(su.tx.State.Queues.Steps(root, row)), isOther) {
 			return true
 		}

@@ -37,7 +37,8 @@ func TestFrequentLookupsReadFewRows(t *testing.T) {
 	if d := tx.Deployments.DefinitionVersion("t", "p", -1); d == nil || d.Version != 1000 {
 		t.Errorf("the newest version is %+v, want 1000", d)
 	}
-	if subs := tx.Subscriptions.IdlePerProcess(&Message{Tenant: "t", Name: "m", CorrelationKey: "k"}); len(subs) != 2 || subs[0].Key != 1 || subs[1].Key != 2001 {
+	subs := tx.Subscriptions.IdlePerProcess(&Message{Tenant: "t", Name: "m", CorrelationKey: "k"})
+	if len(subs) != 2 || subs[0].Key != 1 || subs[1].Key != 2001 {
 		t.Errorf("want one subscription per process, got %d: %+v", len(subs), subs)
 	}
 	if kv.visited > 10 {
