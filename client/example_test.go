@@ -43,7 +43,8 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	for task, err := range c.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: client.Eq(review.ProcessInstanceKey)}) {
+	for task, err := range c.OpenTasks(ctx,
+		client.UserTaskFilter{ProcessInstanceKey: client.Eq(review.ProcessInstanceKey)}) {
 		if err != nil {
 			log.Fatal(err)
 		}

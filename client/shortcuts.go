@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"time"
 )
 
 // This file holds shortcuts for common operations. Their variables parameters accept the same values as [Vars]: a map,
@@ -120,6 +121,13 @@ func (c *Client) OpenTasks(
 ) iter.Seq2[UserTaskResult, error] {
 	filter.State = Eq(UserTaskCreated)
 	return c.AllUserTasks(ctx, UserTaskSearchQuery{Filter: filter}, opts...)
+}
+
+// OnlyOpen returns f limited to the jobs that a worker has yet to finish, including failed ones. It replaces State and
+// EndTime. Unlike a list of states, it also works with servers before 8.10.
+func (f JobFilter) OnlyOpen() JobFilter {
+	f.State, f.EndTime = NotEq(JobErrorThrown), Missing[time.Time]()
+	return f
 }
 
 // Assign assigns a user task to user, replacing any current assignee.

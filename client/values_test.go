@@ -18,7 +18,8 @@ func TestRequestEncoding(t *testing.T) {
 			`{"filter":{"state":{"$in":["CREATED"]},"candidateGroup":"sales"}}`},
 		{
 			UserTaskSearchQuery{
-				Filter: UserTaskFilter{ProcessInstanceKey: Eq[ProcessInstanceKey]("17"), Priority: AtLeast(10).And(Less(50)), DueDate: AtMost(at)},
+				Filter: UserTaskFilter{ProcessInstanceKey: Eq[ProcessInstanceKey]("17"),
+					Priority: AtLeast(10).And(Less(50)), DueDate: AtMost(at)},
 			},
 			`{"filter":{"priority":{"$gte":10,"$lt":50},"dueDate":{"$lte":"2026-05-06T07:08:09Z"},"processInstanceKey":"17"}}`,
 		},

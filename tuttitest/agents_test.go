@@ -32,11 +32,13 @@ func TestAgentReturnsTheCommittedHistory(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := c.Client().CompleteJob(t.Context(), job.JobKey, client.JobCompletionRequest{JobLeaseToken: lease}); err != nil {
+	if err := c.Client().CompleteJob(t.Context(), job.JobKey,
+		client.JobCompletionRequest{JobLeaseToken: lease}); err != nil {
 		t.Fatal(err)
 	}
 	agent := instance.Agent("answer")
-	if len(agent.History) != 1 || !reflect.DeepEqual(agent.History[0].Content, prompt) || agent.Definition.Model != "small" {
+	if len(agent.History) != 1 || !reflect.DeepEqual(agent.History[0].Content, prompt) ||
+		agent.Definition.Model != "small" {
 		t.Errorf("got %+v", agent)
 	}
 }

@@ -12,17 +12,13 @@ type Job struct {
 	result client.JobSearchResult
 }
 
-// openJob matches the states of unfinished jobs.
-var openJob = client.In(client.JobCreated, client.JobRetriesUpdated, client.JobTimedOut, client.JobFailed,
-	client.JobPriorityUpdated, client.JobTimeoutUpdated)
-
 // Job returns the oldest open job at an element. It stops the test if there is none.
 func (i *Instance) Job(elementID string) *Job {
 	i.c.t.Helper()
 	i.c.waitIfDirty()
 	q := client.JobSearchQuery{
 		Page:   client.Limit(pageSize),
-		Filter: client.JobFilter{ProcessInstanceKey: client.Eq(i.key), ElementID: client.Eq(elementID), State: openJob},
+		Filter: client.JobFilter{ProcessInstanceKey: client.Eq(i.key), ElementID: client.Eq(elementID)}.OnlyOpen(),
 	}
 	open := collect(i.c, "jobs", i.c.internalClient.AllJobs(i.c.ctx, q))
 	if len(open) == 0 {

@@ -32,8 +32,7 @@ func (k *Task) openListenerJob() client.JobKey {
 		Filter: client.JobFilter{
 			ElementInstanceKey: client.Eq(k.element),
 			Kind:               client.Eq(client.JobKindTaskListener),
-			State:              openJob,
-		},
+		}.OnlyOpen(),
 	}
 	for _, job := range collect(k.i.c, "jobs", k.i.c.internalClient.AllJobs(k.i.c.ctx, q)) {
 		return job.JobKey

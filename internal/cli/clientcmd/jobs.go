@@ -9,10 +9,6 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// openJobStates matches jobs that still need a worker.
-var openJobStates = client.In(client.JobCreated, client.JobFailed, client.JobTimedOut, client.JobRetriesUpdated,
-	client.JobPriorityUpdated, client.JobTimeoutUpdated)
-
 func jobCommands() []commandSpec {
 	var listFlags listing
 	failure := client.JobFailRequest{}
@@ -22,7 +18,7 @@ func jobCommands() []commandSpec {
 		run: func(ctx context.Context, s *session, args []string) error {
 			filter := client.JobFilter{}
 			if !listFlags.all {
-				filter.State = openJobStates
+				filter = filter.OnlyOpen()
 			}
 			if len(args) == 1 {
 				filter.Type = client.Eq(args[0])

@@ -95,7 +95,7 @@ A candidate claims a task with: tutti assign user-task TASK USER --allowOverride
 
 // hintJobBasedTask explains an empty task list if a user task without <zeebe:userTask/> is waiting as a job.
 func hintJobBasedTask(ctx context.Context, s *session, process string) error {
-	filter := client.JobFilter{Type: client.Eq("io.camunda.zeebe:userTask"), State: openJobStates}
+	filter := client.JobFilter{Type: client.Eq("io.camunda.zeebe:userTask")}.OnlyOpen()
 	if process != "" {
 		filter.ProcessDefinitionID = client.Eq(process)
 	}
@@ -155,7 +155,7 @@ func suggestTaskKeys(includeJobs bool) func(context.Context, *session, []string)
 			return keys
 		}
 		if found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{
-			Filter: client.JobFilter{State: openJobStates},
+			Filter: client.JobFilter{}.OnlyOpen(),
 			Page:   client.Limit(20),
 		}); err == nil {
 			for _, j := range found.Items {

@@ -66,7 +66,7 @@ jobs and user tasks.`,
 // backlogSummary returns a line with the numbers of open jobs and user tasks.
 func backlogSummary(ctx context.Context, s *session) (string, error) {
 	jobs, err := s.client.SearchJobs(ctx, client.JobSearchQuery{
-		Filter: client.JobFilter{State: openJobStates},
+		Filter: client.JobFilter{}.OnlyOpen(),
 		Page:   client.Limit(1),
 	})
 	if err != nil {

@@ -265,12 +265,7 @@ func readJobSelector(o *object) func(*execution) *tuttitest.Job {
 	return func(p *execution) *tuttitest.Job {
 		i, at := p.instance(process), element
 		if at == "" {
-			filter := client.JobFilter{
-				ProcessInstanceKey: client.Eq(i.Key()),
-				Type:               client.Eq(jobType),
-				State: client.In(client.JobCreated, client.JobFailed, client.JobRetriesUpdated, client.JobTimedOut,
-					client.JobPriorityUpdated, client.JobTimeoutUpdated),
-			}
+			filter := client.JobFilter{ProcessInstanceKey: client.Eq(i.Key()), Type: client.Eq(jobType)}.OnlyOpen()
 			found, err := p.Client().SearchJobs(p.t.ctx, client.JobSearchQuery{Filter: filter, Page: client.Limit(1)})
 			if err != nil || len(found.Items) == 0 {
 				p.t.Fatalf("%s: expected an open job of type %q, but there is none", i, jobType)
