@@ -231,7 +231,8 @@ test('completes a task on a phone', async () => {
 test('the progress names every branch of a gateway, and the form has German placeholders', async () => {
   const branches = `<exclusiveGateway id="e"/><task id="a" name="Pay"/><task id="b" name="Refuse"/>
     <sequenceFlow id="fa" sourceRef="e" targetRef="a"><conditionExpression>=ok</conditionExpression></sequenceFlow>
-    <sequenceFlow id="fb" sourceRef="e" targetRef="b"><conditionExpression>=not(ok)</conditionExpression></sequenceFlow>`
+    <sequenceFlow id="fb" sourceRef="e" targetRef="b">
+      <conditionExpression>=not(ok)</conditionExpression></sequenceFlow>`
   await s.deploy(
     ['split.bpmn', taskSequence('split', ['Decide', 'decide']).replace('<endEvent id="e"/>', branches)],
     form('decide', { type: 'select', key: 'a', label: 'A', values: [] }, { type: 'filepicker', key: 'b', label: 'B' }),

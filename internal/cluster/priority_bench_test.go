@@ -68,7 +68,8 @@ func newJobBacklog(b *testing.B, jobs int) *jobBacklog {
 	if err != nil {
 		b.Fatal(err)
 	}
-	model := strings.Replace(string(content), "<zeebe:taskDefinition", `<zeebe:jobPriorityDefinition priority="=n"/><zeebe:taskDefinition`, 1)
+	model := strings.Replace(string(content), "<zeebe:taskDefinition",
+		`<zeebe:jobPriorityDefinition priority="=n"/><zeebe:taskDefinition`, 1)
 	deploy, rejection := deployment.Prepare("", []*deployment.File{{Name: "p.bpmn", Content: []byte(model)}})
 	if rejection != nil || model == string(content) {
 		b.Fatal("cannot add a priority to the model: ", rejection)

@@ -1,6 +1,7 @@
 package servercmd
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"os"
@@ -71,4 +72,48 @@ func TestOnlineRestore(t *testing.T) {
 	if err != nil || replaced.Running != 2 {
 		t.Errorf("the replaced data has %d instances (%v), want 2", replaced.Running, err)
 	}
+}
+
+func TestSuspensionAndLeasesSurviveRestore(t *testing.T) {
+	o := startOperated(t, func(c *config.Config) { c.Data, c.BackupDir = t.TempDir(), t.TempDir() })
+	const activation = `{"type":"work","timeout":3600000,"maxJobsToActivate":9,"requestTimeout":-1,"withLease":%t}`
+	lease := func() (job, token string) {
+		t.Helper()
+		var response struct {
+			Jobs []struct{ JobKey, JobLeaseToken string }
+		}
+		text := o.expect("POST /v2/jobs/activation", fmt.Sprintf(activation, true), 200)
+		if err := json.Unmarshal([]byte(text), &response); err != nil || len(response.Jobs) != 1 {
+			t.Fatalf("got %s, want one job", text)
+		}
+		return "POST /v2/jobs/" + response.Jobs[0].JobKey, `"jobLeaseToken":"` + response.Jobs[0].JobLeaseToken + `"`
+	}
+	o.deploy()
+	suspended, leased := o.startInstance(), o.startInstance()
+	change := strings.Replace(suspended, "GET", "POST", 1)
+	o.expect(change+"/suspension", "{}", 204)
+	job, token := lease()
+	o.admin("backup 1", "is complete")
+
+	o.expect(job+"/failure", `{"retries":1,`+token+`}`, 204)
+	_, laterToken := lease()
+	o.expect(change+"/resumption", "{}", 204)
+	o.admin("mode recovering", "recovering")
+	o.admin("restore 1", "is restored")
+	o = o.restart()
+
+	o.expect(suspended, "", 200, `"state":"SUSPENDED"`, `"suspendedDate":"`)
+	o.expect(job+"/completion", "{}", 409)
+	o.expect(job+"/completion", "{"+laterToken+"}", 409)
+	o.expect(job+"/failure", `{"retries":1,`+token+`}`, 204)
+	o.expect("POST /v2/jobs/activation", fmt.Sprintf(activation, false), 200, `"jobs":[]`)
+	_, token = lease()
+	o.expect(job+"/completion", "{"+laterToken+"}", 409)
+	o.expect(job+"/completion", "{"+token+"}", 204)
+	o.expect(leased, "", 200, "COMPLETED")
+
+	o.expect(change+"/resumption", "{}", 204)
+	job, token = lease()
+	o.expect(job+"/completion", "{"+token+"}", 204)
+	o.expect(suspended, "", 200, "COMPLETED")
 }

@@ -11,7 +11,9 @@ import (
 
 func TestHandler(t *testing.T) {
 	proxies := []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}
-	echo := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { fmt.Fprintf(w, "[%s] %s", Of(r), r.URL.EscapedPath()) })
+	echo := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		fmt.Fprintf(w, "[%s] %s", Of(r), r.URL.EscapedPath())
+	})
 	handler := Handler("/tutti", proxies, Handler("", proxies, echo))
 	for _, c := range []struct{ from, header, path, want string }{
 		{"192.0.2.1", "", "/tutti/v2/groups/a%2Fb", "200 [/tutti] /v2/groups/a%2Fb"},

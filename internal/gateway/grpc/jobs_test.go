@@ -31,7 +31,8 @@ func TestPriorityLeaseAndBusinessID(t *testing.T) {
 		&protocol.UpdateJobPriorityRequest{JobKey: key, Priority: proto.Int32(8)}))
 	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ctx,
 		&protocol.StreamActivatedJobsRequest{Type: "take", Timeout: 60_000, WithLease: true}))
-	must[*protocol.FailJobResponse](t)(s.FailJob(ctx, &protocol.FailJobRequest{JobKey: key, Retries: 1, JobLeaseToken: stale}))
+	must[*protocol.FailJobResponse](t)(s.FailJob(ctx,
+		&protocol.FailJobRequest{JobKey: key, Retries: 1, JobLeaseToken: stale}))
 	j := must[*protocol.ActivatedJob](t)(stream.Recv())
 	if j.Priority != 8 || j.BusinessId != "A" || j.PhysicalTenantId != "default" {
 		t.Errorf("the job is %v", j)
@@ -40,18 +41,22 @@ func TestPriorityLeaseAndBusinessID(t *testing.T) {
 	expectStale(s.ThrowError(ctx, &protocol.ThrowErrorRequest{JobKey: key, ErrorCode: "x", JobLeaseToken: stale}))
 	expectStale(s.UpdateJobRetries(ctx, &protocol.UpdateJobRetriesRequest{JobKey: key, Retries: 1, JobLeaseToken: stale}))
 	expectStale(s.UpdateJobTimeout(ctx, &protocol.UpdateJobTimeoutRequest{JobKey: key, Timeout: 1, JobLeaseToken: stale}))
-	expectStale(s.UpdateJobPriority(ctx, &protocol.UpdateJobPriorityRequest{JobKey: key, Priority: proto.Int32(0), JobLeaseToken: stale}))
-	_, err = s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: key, JobLeaseToken: j.JobLeaseToken, BusinessId: proto.String("B")})
+	expectStale(s.UpdateJobPriority(ctx,
+		&protocol.UpdateJobPriorityRequest{JobKey: key, Priority: proto.Int32(0), JobLeaseToken: stale}))
+	_, err = s.CompleteJob(ctx,
+		&protocol.CompleteJobRequest{JobKey: key, JobLeaseToken: j.JobLeaseToken, BusinessId: proto.String("B")})
 	expectStatus(t, err, codes.FailedPrecondition, "business id 'A'")
 
-	assignment := &protocol.AssignProcessInstanceBusinessIdRequest{ProcessInstanceKey: s.start("plain", ""), BusinessId: "B"}
+	assignment := &protocol.AssignProcessInstanceBusinessIdRequest{ProcessInstanceKey: s.start("plain", ""),
+		BusinessId: "B"}
 	must[*protocol.AssignProcessInstanceBusinessIdResponse](t)(s.AssignProcessInstanceBusinessId(ctx, assignment))
 	assignment.BusinessId = "C"
 	_, err = s.AssignProcessInstanceBusinessId(ctx, assignment)
 	expectStatus(t, err, codes.FailedPrecondition, "business id 'B'")
 	_, err = s.PublishMessage(ctx, &protocol.PublishMessageRequest{Name: "m", BusinessId: proto.String("")})
 	expectStatus(t, err, codes.InvalidArgument, "businessId")
-	if b := must[*protocol.TopologyResponse](t)(s.Topology(ctx, &protocol.TopologyRequest{})).Brokers[0]; b.BrokerId != "0" {
+	b := must[*protocol.TopologyResponse](t)(s.Topology(ctx, &protocol.TopologyRequest{})).Brokers[0]
+	if b.BrokerId != "0" {
 		t.Errorf("the broker is %v", b)
 	}
 }

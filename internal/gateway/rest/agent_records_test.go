@@ -16,17 +16,21 @@ func historyItem(id, role string, fields ...string) string {
 
 var (
 	setupItem = historyItem("setup", "CONFIGURATION", `"model":"small","provider":"local"`,
-		`"systemPrompt":[{"contentType":"OBJECT","object":[1]}],"tools":[{"name":"find","description":null,"elementId":null}]`)
+		`"systemPrompt":[{"contentType":"OBJECT","object":[1]}],`+
+			`"tools":[{"name":"find","description":null,"elementId":null}]`)
 	replyItem = historyItem("reply", "ASSISTANT", `"metrics":{"inputTokens":10,"outputTokens":3}`,
-		`"toolCalls":[{"toolCallId":"1","toolName":"find","elementId":null,"arguments":{"a":1}},{"toolCallId":"2","toolName":"find","elementId":null,"arguments":null}]`)
+		`"toolCalls":[{"toolCallId":"1","toolName":"find","elementId":null,"arguments":{"a":1}},`+
+			`{"toolCallId":"2","toolName":"find","elementId":null,"arguments":null}]`)
 )
 
 // agentJob is one activation of a job with a lease.
 type agentJob struct{ key, element, lease string }
 
 func (s *testServer) leaseAgentJob(jobType string) agentJob {
-	got := s.must("POST", "/jobs/activation", `{"type":"`+jobType+`","timeout":600000,"maxJobsToActivate":1,"withLease":true}`)
-	return agentJob{got.text("jobs", 0, "jobKey"), got.text("jobs", 0, "elementInstanceKey"), got.text("jobs", 0, "jobLeaseToken")}
+	got := s.must("POST", "/jobs/activation",
+		`{"type":"`+jobType+`","timeout":600000,"maxJobsToActivate":1,"withLease":true}`)
+	return agentJob{got.text("jobs", 0, "jobKey"), got.text("jobs", 0, "elementInstanceKey"),
+		got.text("jobs", 0, "jobLeaseToken")}
 }
 
 func (j agentJob) report(items ...string) string {
@@ -70,13 +74,17 @@ func TestAgentDefinitionsAndMigration(t *testing.T) {
 	a := startAgent(open(t, cluster.Options{Partitions: 3}, APIOptions{}))
 	a.deploy("chat.bpmn") // unchanged
 	target := a.deploy("chat-2.bpmn").text("deployments", 0, "processDefinition", "processDefinitionKey")
-	second := a.must("POST", "/agent-definitions/search", `{"filter":{"processDefinitionVersion":2}}`).text("items", 0, "agentDefinitionKey")
+	second := a.must("POST", "/agent-definitions/search", `{"filter":{"processDefinitionVersion":2}}`).
+		text("items", 0, "agentDefinitionKey")
 	a.runScript(`
 		POST /agent-definitions/search {} -> 200 "totalItems":2
-		POST /agent-definitions/search {"filter":{"processDefinitionVersion":1}} -> 200 "agentType":"EXTERNAL_AGENT","elementId":"answer","name":"answer"
+		POST /agent-definitions/search {"filter":{"processDefinitionVersion":1}} \
+			-> 200 "agentType":"EXTERNAL_AGENT","elementId":"answer","name":"answer"
 		GET /agent-definitions/` + second + ` -> 200 "elementId":"reply","name":"Reply"
-		POST /process-instances/` + a.instance + `/migration {"targetProcessDefinitionKey":"` + target + `","mappingInstructions":[{"sourceElementId":"answer","targetElementId":"reply"}]} -> 204
-		POST /agent-instances/search {"filter":{"elementId":"reply","processDefinitionVersion":2,"agentDefinitionKey":"` + second + `"}} -> 200 "totalItems":1`)
+		POST /process-instances/` + a.instance + `/migration {"targetProcessDefinitionKey":"` + target + `",\
+			"mappingInstructions":[{"sourceElementId":"answer","targetElementId":"reply"}]} -> 204
+		POST /agent-instances/search {"filter":{"elementId":"reply","processDefinitionVersion":2,\
+			"agentDefinitionKey":"` + second + `"}} -> 200 "totalItems":1`)
 	a.complete(a.first)
 	a.expectHistory("setup COMMITTED")
 }
@@ -99,7 +107,8 @@ func TestAgentCreation(t *testing.T) {
 	}
 	a.runScript(`
 		POST /agent-instances/search {"filter":{"status":"initializing"}} -> 200 "totalItems":1
-		GET ` + a.path + ` -> 200 "definition":{"model":"small","provider":"local","systemPrompt":[{"contentType":"OBJECT","object":[1]}]}
+		GET ` + a.path + ` -> 200 "definition":{"model":"small","provider":"local",\
+			"systemPrompt":[{"contentType":"OBJECT","object":[1]}]}
 		GET ` + a.path + ` -> 200 "limits":{"maxModelCalls":-1,"maxTokens":-1,"maxToolCalls":-1}
 		POST /audit-logs/search {"filter":{"entityKey":"` + a.first.key + `"}} -> 200 create agent instance
 		POST /jobs/` + j.key + `/error {"errorCode":"x","jobLeaseToken":"` + j.lease + `"} -> 204`)
@@ -117,7 +126,8 @@ func TestAgentStatusAndLaterElementInstances(t *testing.T) {
 	a.runScript(`
 		PATCH ` + a.path + ` ` + second.report(setupItem) + ` -> 200 "isDuplicate":true
 		GET ` + a.path + ` -> 200 "status":"IDLE"
-		POST /agent-instances/search {"filter":{"elementInstanceKeys":["` + second.element + `"]}} -> 200 "elementInstanceKeys":["` + a.first.element + `","` + second.element + `"]
+		POST /agent-instances/search {"filter":{"elementInstanceKeys":["` + second.element + `"]}} \
+			-> 200 "elementInstanceKeys":["` + a.first.element + `","` + second.element + `"]
 		POST /agent-instances/search {"filter":{"elementInstanceKeys":["1"]}} -> 200 "totalItems":0`)
 	a.complete(second)
 	a.runScript(`
@@ -140,10 +150,12 @@ func TestAgentHistoryCommitsOnlyTheCompletingLease(t *testing.T) {
 		historyItem("switch", "CONFIGURATION", `"provider":"remote"`)))
 	a.runScript(`GET ` + a.path + ` -> 200 "model":"small"`)
 	a.complete(retry)
-	a.expectHistory("setup DISCARDED, reply DISCARDED, reply COMMITTED, upgrade COMMITTED, late DISCARDED, switch DISCARDED")
+	a.expectHistory(
+		"setup DISCARDED, reply DISCARDED, reply COMMITTED, upgrade COMMITTED, late DISCARDED, switch DISCARDED")
 	a.runScript(`
 		POST ` + a.path + `/history/search {} -> 200 "totalItems":2
-		POST ` + a.path + `/history/search {"filter":{"role":"ASSISTANT"}} -> 200 "durationMs":null,"inputTokens":10,"outputTokens":3
+		POST ` + a.path + `/history/search {"filter":{"role":"ASSISTANT"}} \
+			-> 200 "durationMs":null,"inputTokens":10,"outputTokens":3
 		GET ` + a.path + ` -> 200 "model":"large","provider":"local","systemPrompt":[{
 		GET ` + a.path + ` -> 200 "tools":[]
 		GET ` + a.path + ` -> 200 "inputTokens":15,"modelCalls":2,"outputTokens":3,"reasoningTokenCount":0,"toolCalls":2`)

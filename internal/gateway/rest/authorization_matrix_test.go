@@ -21,7 +21,6 @@ import (
 type matrix struct {
 	t        *testing.T
 	server   *testServer
-	handlers *contract.Handlers
 	tokens   *testServer // the same cluster with OIDC authentication
 	provider *mockoidc.MockOIDC
 	keys     map[string]string
@@ -172,7 +171,7 @@ func newMatrix(t *testing.T) *matrix {
 	s := openWithChecks(t, identity.Checks{Authorizations: true, Tenants: true})
 	backups := backupController(t, s.cluster, t.TempDir(), nil)
 	s = s.withOptions(APIOptions{Protected: true, Maintenance: backups, Secrets: testSecrets})
-	m := &matrix{t: t, server: s, handlers: NewAPI(s.cluster, APIOptions{}).Handlers()}
+	m := &matrix{t: t, server: s}
 	m.provider = startIdentityProvider(t)
 	provider, err := oidc.New(oidc.Config{Issuer: m.provider.Issuer()})
 	if err != nil {
@@ -391,7 +390,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 		return func(a testResponse) bool { return slices.Contains(requested, a.status) }
 	}
 	isAllowed := func(a testResponse) bool {
-		return a.status != 401 && a.status != 403 && (a.status < 500 || a.status == 501)
+		return a.status != 401 && a.status != 403 && a.status < 500
 	}
 	text := func(a testResponse) string { return volatileValues.ReplaceAllString(a.String(), "…") }
 
@@ -417,9 +416,6 @@ func TestAuthorizationMatrix(t *testing.T) {
 					return a.status == 403 || a.status == 404 || a.status == 200 && fmt.Sprint(a.at("items")) == "[]"
 				})
 			}
-			return
-		}
-		if !op.IsImplemented(m.handlers) {
 			return
 		}
 		all, _ := m.send(op, "all")

@@ -16,24 +16,28 @@ func TestBusinessIDIsSearchableOnEntities(t *testing.T) {
 		s.runScript(strings.ReplaceAll(`
 			POST /process-instances {"processDefinitionId":"plain","businessId":"<id>"} -> 200
 			POST /process-instances {"processDefinitionId":"picking","businessId":"<id>"} -> 200
-			POST /process-instances {"processDefinitionId":"payment","businessId":"<id>","variables":{"order":"1","amount":3}} -> 200
+			POST /process-instances {"processDefinitionId":"payment","businessId":"<id>","variables":{"order":"1","amount":3}} \
+				-> 200
 			POST /messages/publication {"name":"paid","correlationKey":"1","businessId":"other"} -> 200
 			POST /messages/correlation {"name":"paid","correlationKey":"1","businessId":"other"} -> 404 other
 			POST /messages/correlation {"name":"paid","correlationKey":"1","businessId":"<id>"} -> 200
 			POST /jobs/search {} -> 200 "businessId":"<id>"
 			POST /jobs/activation {"type":"take","timeout":60000,"maxJobsToActivate":1} -> 200 "businessId":"<id>"`, "<id>", id))
 	}
-	for _, entity := range []string{"user-tasks", "decision-instances", "message-subscriptions", "correlated-message-subscriptions"} {
+	for _, entity := range []string{"user-tasks", "decision-instances", "message-subscriptions",
+		"correlated-message-subscriptions"} {
 		s.runScript(strings.ReplaceAll(`
 			POST /<entity>/search {"filter":{"businessId":"B"},"page":{"limit":1}} -> 200 "businessId":"B"
-			POST /<entity>/search {"sort":[{"field":"businessId","order":"DESC"}],"page":{"limit":1}} -> 200 "businessId":"C"`, "<entity>", entity))
+			POST /<entity>/search {"sort":[{"field":"businessId","order":"DESC"}],"page":{"limit":1}} \
+				-> 200 "businessId":"C"`, "<entity>", entity))
 	}
 }
 
 func TestBusinessIDAssignmentStatuses(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("picking.bpmn", "plain.bpmn")
-	keys := map[string]string{"plain": s.start("plain", `{}`), "picking": s.start("picking", `{}`), "long": strings.Repeat("x", 257)}
+	keys := map[string]string{"plain": s.start("plain", `{}`), "picking": s.start("picking", `{}`),
+		"long": strings.Repeat("x", 257)}
 	keys["job"] = s.must("POST", "/jobs/search", `{}`).text("items", 0, "jobKey")
 	s.runScript(expandKeys(t, `
 		POST /process-instances/<plain>/business-id-assignment {"businessId":""} -> 400
@@ -63,7 +67,8 @@ func TestExpressionInScope(t *testing.T) {
 		POST /expression/evaluation {"expression":"=[a,b]","scopeKey":"<element>"} -> 200 "result":[1,20]
 		POST /expression/evaluation {"expression":"=[a,b]","scopeKey":"<element>","variables":{"b":5}} -> 200 "result":[1,5]
 		POST /expression/evaluation {"expression":"=[1,2,3][item > b]","scopeKey":"<instance>"} -> 200 "result":[3]
-		POST /expression/evaluation {"expression":"=camunda.processInstance.key","scopeKey":"<element>"} -> 200 "result":<instance>
+		POST /expression/evaluation {"expression":"=camunda.processInstance.key","scopeKey":"<element>"} \
+			-> 200 "result":<instance>
 		POST /expression/evaluation {"expression":"=camunda.processInstance.key"} -> 200 "result":null,"warnings":[]
 		POST /expression/evaluation {"expression":"=a","scopeKey":"<element>","tenantId":"other"} -> 400 tenantId
 		POST /expression/evaluation {"expression":"=a","scopeKey":"1"} -> 404`, keys))

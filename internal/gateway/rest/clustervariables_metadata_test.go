@@ -26,7 +26,8 @@ func TestClusterVariableMetadata(t *testing.T) {
 		POST /cluster-variables/global {"name":"e","value":1,"metadata":{"n":1,` + hundred + `}} -> 400
 		POST /cluster-variables/global {"name":"e","value":1,"metadata":{` + hundred + `}} -> 200
 		PUT /cluster-variables/global/e {"value":1,"metadata":{}} -> 200 "metadata":{}
-		POST /cluster-variables/search {"filter":{"kind":"SECRET_REFERENCE"}} -> 200 "kind":"SECRET_REFERENCE","metadata":{},"name":"d"
+		POST /cluster-variables/search {"filter":{"kind":"SECRET_REFERENCE"}} \
+			-> 200 "kind":"SECRET_REFERENCE","metadata":{},"name":"d"
 		POST /cluster-variables/search {"filter":{"kind":"JSON"}} -> 200 "totalItems":4
 		POST /cluster-variables/search {} -> 200 "metadata":{"n":10.5}
 		POST /cluster-variables/search {"filter":{"metadata":{"n":{"$gt":"1"}}}} -> 400 requires a number`)

@@ -12,7 +12,8 @@ import (
 )
 
 func loginStep(username, password, want string) []string {
-	return []string{"login", "POST", "/console/login", fmt.Sprintf(`{"username":%q,"password":%q}`, username, password), want}
+	return []string{"login", "POST", "/console/login",
+		fmt.Sprintf(`{"username":%q,"password":%q}`, username, password), want}
 }
 
 func passwordStep(current, next, want string, header ...string) []string {
@@ -57,7 +58,8 @@ func TestOwnPasswordSharesTheLoginLockout(t *testing.T) {
 	for i := range maxFailures {
 		b.runSteps(passwordStep(fmt.Sprint("guess", i), "next", "403"))
 	}
-	b.runSteps(passwordStep("secret", "next", "429 too many attempts"), loginStep("ada", "secret", "401 too many attempts"))
+	b.runSteps(passwordStep("secret", "next", "429 too many attempts"),
+		loginStep("ada", "secret", "401 too many attempts"))
 }
 
 func TestOwnPasswordIsNotOfferedWithOIDC(t *testing.T) {
@@ -86,7 +88,8 @@ func TestConsoleMembershipsFollowOnlyReadableContainers(t *testing.T) {
 	}
 	b.runSteps(
 		loginStep("ada", "secret", "204"),
-		list(`[{"type":"GROUP","id":"claims"},{"type":"ROLE","id":"clerk","viaType":"GROUP","viaId":"claims"}],"restricted":[]`),
+		list(`[{"type":"GROUP","id":"claims"},{"type":"ROLE","id":"clerk","viaType":"GROUP","viaId":"claims"}],`+
+			`"restricted":[]`),
 		loginStep("bo", "secret", "204"),
 		list(`{"items":[],"restricted":["GROUP","ROLE","TENANT"]}`),
 	)

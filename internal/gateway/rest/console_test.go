@@ -44,6 +44,15 @@ func TestPermissionsListsDeniedOperations(t *testing.T) {
 		!slices.Contains(denied, "createUser") || all {
 		t.Errorf("a reader of one process is denied %v, sees everything: %v", denied, all)
 	}
+	for _, id := range []string{"some-id", identity.All} { // backups have no ids, so only the wildcard counts
+		s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeBackup, id, "RESTORE")
+		_, denied, _ := send("bob")
+		for _, operation := range []string{"restore", "changeClusterMode"} {
+			if got := slices.Contains(denied, operation); got != (id != identity.All) {
+				t.Errorf("with RESTORE on %s, %s is denied: %t", id, operation, got)
+			}
+		}
+	}
 }
 
 func TestSavedFiltersArePerUser(t *testing.T) {

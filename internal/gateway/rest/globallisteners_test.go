@@ -53,3 +53,12 @@ func TestGlobalTaskListenerOrder(t *testing.T) {
 		t.Errorf("after its listeners the task is %s", got)
 	}
 }
+
+// API 8.9 allowed any listener id, so ids outside the pattern of 8.10 may exist.
+func TestGlobalListenerIDsAreUnrestricted(t *testing.T) {
+	open(t, cluster.Options{}, APIOptions{}).runScript(`
+		POST /global-task-listeners {"id":"audit:a b","type":"note","eventTypes":["creating"]} -> 201
+		PUT /global-task-listeners/audit:a%20b {"type":"other","eventTypes":["creating"]} -> 200
+		GET /global-task-listeners/audit:a%20b -> 200 "type":"other"
+		DELETE /global-task-listeners/audit:a%20b -> 204`)
+}

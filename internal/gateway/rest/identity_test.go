@@ -2,16 +2,20 @@ package rest
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/cluster"
 )
 
-// runScript sends one request per line, written as "METHOD path body -> status [expected substring]".
+var lineContinuation = regexp.MustCompile(`\\\n\s*`)
+
+// runScript sends one request per line, written as "METHOD path body -> status [expected substring]". A backslash
+// continues a line.
 func (s *testServer) runScript(script string) {
 	s.t.Helper()
-	for _, line := range strings.Split(strings.TrimSpace(script), "\n") {
+	for _, line := range strings.Split(lineContinuation.ReplaceAllString(script, ""), "\n") {
 		line = strings.TrimSpace(line)
 		if line == "" || strings.HasPrefix(line, "#") {
 			continue

@@ -17,7 +17,8 @@ func TestJobPriorityAndLeaseFields(t *testing.T) {
 		POST /jobs/search {"filter":{"priority":{"$gt":0},"state":"PRIORITY_UPDATED"}} -> 200 "priority":7
 		POST /jobs/search {"filter":{"priority":0}} -> 200 "totalItems":1
 		POST /jobs/search {"sort":[{"field":"priority","order":"DESC"}],"page":{"limit":1}} -> 200 "jobKey":"<job>"`, keys))
-	keys["token"] = s.must("POST", "/jobs/activation", `{"type":"take","timeout":60000,"maxJobsToActivate":1,"withLease":true}`).text("jobs", 0, "jobLeaseToken")
+	keys["token"] = s.must("POST", "/jobs/activation",
+		`{"type":"take","timeout":60000,"maxJobsToActivate":1,"withLease":true}`).text("jobs", 0, "jobLeaseToken")
 	s.runScript(expandKeys(t, `
 		POST /jobs/activation {"type":"take","timeout":60000,"maxJobsToActivate":1} -> 200 "jobLeaseToken":null
 		POST /jobs/<job>/completion {} -> 409 INVALID_STATE
@@ -37,7 +38,8 @@ func TestBatchUpdateOfJobs(t *testing.T) {
 	}
 	s.must("POST", "/process-instances/"+s.start("picking", `{}`)+"/cancellation", `{}`)
 	update := func(changeset string) testResponse {
-		return s.awaitBatchOperation(s.must("POST", "/jobs/batch-update", `{"filter":{"type":"take"},"changeset":`+changeset+`}`))
+		return s.awaitBatchOperation(s.must("POST", "/jobs/batch-update",
+			`{"filter":{"type":"take"},"changeset":`+changeset+`}`))
 	}
 	expectCounts(t, update(`{"priority":-4,"retries":9}`), jobs, jobs, 0)
 	s.runScript(`

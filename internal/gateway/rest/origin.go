@@ -34,13 +34,14 @@ func Protect(hosts []string, next http.Handler) http.Handler {
 		g.hosts[strings.ToLower(host)] = true
 	}
 	return drainBodies(func(w http.ResponseWriter, r *http.Request) {
-		if p := g.check(r); p != nil {
+		isProxied := g.isProxiedSameOrigin(r)
+		if p := g.check(r, isProxied); p != nil {
 			setSecurityHeaders(w.Header())
 			WriteProblem(w, r, p)
 			return
 		}
 		_, originHost, _ := strings.Cut(r.Header.Get("Origin"), "://")
-		if g.isProxiedSameOrigin(r) && hostname(originHost) != hostname(r.Host) {
+		if isProxied && hostname(originHost) != hostname(r.Host) {
 			r = r.WithContext(context.WithValue(r.Context(), proxiedOriginKey{}, true))
 		}
 		next.ServeHTTP(w, r)
@@ -57,14 +58,14 @@ type originGuard struct {
 	cross http.CrossOriginProtection
 }
 
-func (g *originGuard) check(r *http.Request) *Problem {
+func (g *originGuard) check(r *http.Request, isProxied bool) *Problem {
 	if host := hostname(r.Host); !g.allowsHost(host) {
 		return problemf(http.StatusForbidden, TitleForbidden,
 			"expected an address or a known name of this server in the header Host, found %q: "+
 				"if it is a name of this server, add it to the setting tutti.allowed-hosts (--allowed-hosts, TUTTI_ALLOWED_HOSTS)",
 			r.Host)
 	}
-	if g.cross.Check(r) != nil && !g.isProxiedSameOrigin(r) && r.Context().Value(corsOriginKey{}) == nil {
+	if g.cross.Check(r) != nil && !isProxied && r.Context().Value(corsOriginKey{}) == nil {
 		return problemf(http.StatusForbidden, TitleForbidden,
 			"the request comes from a web page of another origin, %q, which may not modify data on this server: "+
 				"if it is this server behind a proxy, add its host name to tutti.allowed-hosts (--allowed-hosts); "+

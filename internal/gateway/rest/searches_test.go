@@ -212,8 +212,7 @@ func TestInvalidSearchesAreRejected(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
-		if !strings.HasSuffix(op.Path, "/search") || strings.Contains(op.Path, "{") ||
-			!op.IsImplemented(NewAPI(s.cluster, APIOptions{}).Handlers()) {
+		if !strings.HasSuffix(op.Path, "/search") || strings.Contains(op.Path, "{") {
 			continue
 		}
 		t.Run(op.ID, func(t *testing.T) {

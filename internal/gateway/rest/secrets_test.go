@@ -199,7 +199,8 @@ func TestUnresolvedSecretsRaiseIncidents(t *testing.T) {
 	s.resolveSecretIncident("exceed 4194304 bytes")
 	s.startWithInputs(`x <- =to base64(camunda.secrets.A)`, `{}`)
 	s.runScript(`
-		POST /jobs/activation {"type":"work","timeout":600000,"maxJobsToActivate":1,"fetchVariable":["y"]} -> 200 "variables":{"y":2}
+		POST /jobs/activation {"type":"work","timeout":600000,"maxJobsToActivate":1,"fetchVariable":["y"]} \
+			-> 200 "variables":{"y":2}
 		POST /incidents/search {"filter":{"errorType":"IO_MAPPING_ERROR"}} -> 200 transforms or compares a secret`)
 
 	s.startWithInputs(`x <- =camunda.secrets.LARGE`, `{}`)
@@ -293,7 +294,8 @@ func TestListAndResolveSecrets(t *testing.T) {
 		POST /secrets/resolve {"references":["A"]} -> 200 INVALID_REFERENCE
 		POST /users {"username":"bo","password":"secret"} -> 201
 		PUT /roles/readonly-admin/users/bo -> 204
-		POST /authorizations {"ownerType":"USER","ownerId":"bo","resourceType":"SECRET","resourceId":"A","permissionTypes":["READ"]} -> 400 @API_KEY`))
+		POST /authorizations {"ownerType":"USER","ownerId":"bo","resourceType":"SECRET",\
+			"resourceId":"A","permissionTypes":["READ"]} -> 400 @API_KEY`))
 	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bo"}, "SECRET", "camunda.secrets.AB", "REVEAL")
 	s.as("bo").runScript(expand(`
 		POST /secrets/resolve {"references":["@A","@AB"]} -> 200 "resolved":[{"reference":"@AB","value":"other"}]

@@ -30,7 +30,8 @@ func BenchmarkMillionConsole(b *testing.B) {
 		{"processes", firstPage(v.ProcessDefinitions, query(byName, latest))},
 		{"processes by name", firstPage(v.ProcessDefinitions, query(byName, latest, contains("name")))},
 		{"instances", firstPage(v.ProcessInstances, query(newest("startDate")))},
-		{"running instances", firstPage(v.ProcessInstances, query(newest("startDate"), where("state", In, "ACTIVE", "SUSPENDED")))},
+		{"running instances", firstPage(v.ProcessInstances,
+			query(newest("startDate"), where("state", In, "ACTIVE", "SUSPENDED")))},
 		{"instances by business id", firstPage(v.ProcessInstances, query(newest("startDate"), contains("businessId")))},
 		{"incidents", firstPage(v.Incidents, query(newest("creationTime"), active))},
 		{"incident causes", allRows(v.Statistics().IncidentGroups, query(nil, active))},
@@ -53,8 +54,10 @@ func BenchmarkMillionConsole(b *testing.B) {
 		{"decision instances", firstPage(v.DecisionInstances, query(newest("evaluationDate")))},
 		{"batch items", firstPage(v.BatchItems, query(nil, where("batchOperationKey", Eq, int64(firstKey))))},
 		{"audit log", firstPage(v.Audits, query(newest("timestamp")))},
-		{"durations of a typical process", allRows(v.Statistics().ElementDurations, query(nil, where("processDefinitionId", Eq, "process-500")))},
-		{"durations of a large process", allRows(v.Statistics().ElementDurations, query(nil, where("processDefinitionId", Eq, "process-0")))},
+		{"durations of a typical process", allRows(v.Statistics().ElementDurations,
+			query(nil, where("processDefinitionId", Eq, "process-500")))},
+		{"durations of a large process", allRows(v.Statistics().ElementDurations,
+			query(nil, where("processDefinitionId", Eq, "process-0")))},
 		{"timeline of 30 days", func() (int64, error) {
 			slots, err := v.SlotsOfLength(b.Context(), millionStart/slot, millionStart/slot+120, slot)
 			return int64(len(slots)), err

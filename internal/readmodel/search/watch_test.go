@@ -103,3 +103,21 @@ func TestWatchChecksProcessAndTenantOfBatchItems(t *testing.T) {
 		t.Errorf("got %+v of %d changes, want only the first of 3", got, n)
 	}
 }
+
+func TestWatchReportsAgents(t *testing.T) {
+	definition := record.Definition{Key: firstKey, ID: "p"}
+	v := project(t,
+		&record.AgentDefinition{Key: firstKey + 1, Definition: definition, TenantID: "t", Type: "EXTERNAL_AGENT"},
+		&record.AgentInstance{Key: firstKey + 3, ProcessInstance: firstKey + 2, Definition: definition, TenantID: "t",
+			Status: "IDLE"},
+		&record.AgentHistoryItem{Key: firstKey + 4, ProcessInstance: firstKey + 2, DefinitionID: "p", TenantID: "t",
+			Role: "USER", CommitStatus: "PENDING"})
+	for view, want := range map[*View]int{v: 3, v.reader.For(Access{}): 0} {
+		changes := make([]projection.Change, 16)
+		n, _, _ := v.reader.store.Changes(nil, changes)
+		watch, err := view.Watch(t.Context())
+		if got := watch.Filter(changes[:n]); err != nil || len(got) != want {
+			t.Errorf("got %v and error %v, want %d changes", got, err, want)
+		}
+	}
+}

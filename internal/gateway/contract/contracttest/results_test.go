@@ -52,7 +52,8 @@ func fill(v reflect.Value) {
 	for _, union := range []any{
 		contract.AgentInstanceMessageContent{ContentType: contract.Some("TEXT"), Text: contract.Some("a")},
 		contract.WaitStateDetails{Variant: &contract.TimerWaitStateDetails{WaitStateType: "TIMER"}},
-		contract.ClusterRestoreOperation{Variant: &contract.ClusterRestoreBrokerOperation{Operation: "UpdateIncarnationNumberOperation"}},
+		contract.ClusterRestoreOperation{Variant: &contract.ClusterRestoreBrokerOperation{
+			Operation: "UpdateIncarnationNumberOperation"}},
 		map[string]contract.JSON{"a": contract.JSON("1")},
 	} {
 		if v.Type() == reflect.TypeOf(union) {
