@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"runtime/pprof"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,20 +27,23 @@ import (
 func BenchmarkActivateByPriority(b *testing.B) {
 	many, _ := strconv.Atoi(os.Getenv("TUTTI_MANY"))
 	small, large := newJobBacklog(b, 1000), newJobBacklog(b, max(many, 10_000))
+	sizes := []string{"small", "large"}
 	compare := func(name string, lowestPriority int) {
 		const rounds = 3000
 		var times [2][]time.Duration
 		for range rounds { // alternating exposes both to the same noise
 			for i, backlog := range []*jobBacklog{small, large} {
 				backlog.add(10, lowestPriority)
+				pprof.SetGoroutineLabels(pprof.WithLabels(b.Context(), pprof.Labels("case", name+"-"+sizes[i]))) // for -tagfocus
 				reply, took := backlog.execute(&engine.ActivateJobs{Type: "work", Timeout: 1, Max: 10})
+				pprof.SetGoroutineLabels(b.Context())
 				if n := len(reply.(*engine.Activated).Jobs); n != 10 {
 					b.Fatalf("activated %d jobs, want 10", n)
 				}
 				times[i] = append(times[i], took)
 			}
 		}
-		for i, size := range []string{"small", "large"} {
+		for i, size := range sizes {
 			slices.Sort(times[i])
 			b.ReportMetric(float64(times[i][rounds/2].Microseconds()), "µs/"+name+"-"+size)
 		}

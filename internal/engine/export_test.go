@@ -49,6 +49,7 @@ type (
 )
 
 var (
-	EncodeMessage = encodeMessage
-	IsAdHocDone   = isAdHocDone
+	EncodeMessage      = encodeMessage
+	FindCancelListener = findCancelListener
+	IsAdHocDone        = isAdHocDone
 )

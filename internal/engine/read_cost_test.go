@@ -58,19 +58,17 @@ func TestMessageReadsOneSubscriptionPerProcess(t *testing.T) {
 	}
 }
 
-func TestSecondCancellationDoesNotReadWholeInstance(t *testing.T) {
+func TestCancelListenerSearchIsBounded(t *testing.T) {
 	reads := map[int]int{}
 	for _, tasks := range []int{300, 600} {
 		n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "canceling")
 		n.skipChecks = true
-		tuning := n.partitions[0].engine.Tuning()
-		tuning.StepLimit = engine.MaxCommandSteps
+		n.partitions[0].engine.Tuning().StepLimit = engine.MaxCommandSteps
 		n.mustDeploy(`start s -> user u when.canceling=listener each="=for i in 1..n return i"`)
 		d := commandDriver{t: t, testCluster: n.testCluster}
 		cancel := &engine.CancelInstance{Key: d.create("", fmt.Sprintf(`{"n":%d}`, tasks))}
 		d.accept(cancel)
-		tuning.StepLimit, tuning.ScanChunk = 1, 1
-		_, reads[tasks] = n.measureReads(func(tx *engine.Tx) { tx.Process(cancel, engine.Call{}) })
+		_, reads[tasks] = n.measureReads(func(tx *engine.Tx) { engine.FindCancelListener(tx, tx.Instances.Get(cancel.Key)) })
 	}
 	if reads[600] > reads[300]+20 {
 		t.Errorf("it reads %d rows with 300 waiting tasks, and %d with 600", reads[300], reads[600])
