@@ -8,16 +8,21 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
 // Scenarios lists the available scenario names.
-var Scenarios = []string{"one-task", "straight-through"}
+var Scenarios = []string{"one-task", "straight-through", "realistic", "realistic-grpc"}
+
+// DefaultScenarios lists the scenarios that run unless others are selected.
+var DefaultScenarios = []string{"one-task", "straight-through"}
 
 // Options configures Run.
 type Options struct {
-	URL         string // server URL; HTTPS is not supported
-	PID         int    // server process ID; 0 skips resource measurement
+	URLs        []string // nodes of one cluster, over which connections are spread; HTTPS is not supported
+	GRPC        []string // their gRPC addresses, as host:port
+	PID         int      // server process ID; 0 skips resource measurement
 	Scenarios   []string
 	Duration    time.Duration // measurement time per load
 	Warmup      time.Duration // unmeasured time before each load
@@ -30,7 +35,7 @@ type Options struct {
 // validate fills in defaults and checks the options.
 func (o *Options) validate() error {
 	if len(o.Scenarios) == 0 {
-		o.Scenarios = Scenarios
+		o.Scenarios = DefaultScenarios
 	}
 	for _, name := range o.Scenarios {
 		if !slices.Contains(Scenarios, name) {
@@ -41,6 +46,10 @@ func (o *Options) validate() error {
 		o.Backlog = 16 * o.Connections
 	}
 	switch {
+	case len(o.URLs) == 0:
+		return errors.New("expected the URL of a server, found none")
+	case len(o.GRPC) == 0 && slices.Contains(o.Scenarios, "realistic-grpc"):
+		return errors.New("the scenario realistic-grpc needs the server's gRPC address: add --grpc HOST:PORT")
 	case o.Connections < 1 || o.Connections > 10_000:
 		return fmt.Errorf("expected 1 to 10000 connections, found %d", o.Connections)
 	case o.Duration <= 0 || o.Warmup < 0:
@@ -60,8 +69,10 @@ func (o *Options) validate() error {
 // Report is the result of a benchmark.
 type Report struct {
 	Server          Server           `json:"server"`
-	OneTask         *OneTask         `json:"oneTask,omitempty"`
+	OneTask         *Tasks           `json:"oneTask,omitempty"`
 	StraightThrough *StraightThrough `json:"straightThrough,omitempty"`
+	Realistic       *Tasks           `json:"realistic,omitempty"`
+	RealisticGRPC   *Tasks           `json:"realisticGrpc,omitempty"`
 }
 
 // Server describes the server under test.
@@ -73,6 +84,7 @@ type Server struct {
 	FileSystem  string  `json:"dataFileSystem,omitempty"`  // spawned servers only
 	IdleBytes   int64   `json:"memoryIdleBytes,omitempty"` // resident before any load
 	LoadedBytes int64   `json:"memoryAfterBytes,omitempty"`
+	PeakBytes   int64   `json:"memoryPeakBytes,omitempty"` // since the server started
 }
 
 // Load holds the measurements common to all scenarios.
@@ -89,12 +101,12 @@ type Load struct {
 	GeneratorCPU *float64 `json:"generatorCpuMsPerInstance,omitempty"`
 }
 
-// OneTask is the result of the one-task scenario.
-type OneTask struct {
+// Tasks is the result of a scenario with service tasks.
+type Tasks struct {
 	Load
 	Backlog            int     `json:"backlog"`
 	Created            int64   `json:"created"`
-	Completed          int64   `json:"completed"`
+	Completed          int64   `json:"completed"` // completed jobs, divided by the tasks per instance
 	CreatedPerSecond   float64 `json:"createdPerSecond"`
 	CompletedPerSecond float64 `json:"completedPerSecond"`
 	Create             Latency `json:"create"`
@@ -119,20 +131,26 @@ type Await struct {
 // run is one benchmark execution. Its random ID keeps process IDs and job types apart from earlier runs.
 type run struct {
 	Options
-	target target
-	id     string
+	targets []target
+	id      string
 }
 
 // Run executes the selected scenarios and returns their report.
-func Run(ctx context.Context, o Options) (*Report, error) {
+func Run(ctx context.Context, o Options) (_ *Report, err error) {
 	if err := o.validate(); err != nil {
 		return nil, err
 	}
-	to, err := parseTarget(o.URL)
-	if err != nil {
-		return nil, err
+	r := &run{Options: o, targets: make([]target, len(o.URLs)), id: strconv.FormatUint(rand.Uint64(), 36)}
+	for i, url := range o.URLs {
+		if r.targets[i], err = parseTarget(url); err != nil {
+			return nil, err
+		}
 	}
-	r := &run{Options: o, target: to, id: strconv.FormatUint(rand.Uint64(), 36)}
+	rest := transport{len(o.URLs), func(n int) (apiClient, error) {
+		c := r.restClient(n)
+		return c, c.open(ctx)
+	}}
+	grpc := transport{len(o.GRPC), func(n int) (apiClient, error) { return dialGRPC(ctx, o.GRPC[n%len(o.GRPC)]) }}
 	report := &Report{}
 	if report.Server, err = r.topology(ctx); err != nil {
 		return nil, err
@@ -140,24 +158,33 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 	if before, ok := readUsage(o.PID); ok {
 		report.Server.IdleBytes = before.memory
 	}
-	if slices.Contains(o.Scenarios, "one-task") {
-		if report.OneTask, err = r.oneTask(ctx); err != nil {
-			return nil, err
-		}
+	if report.OneTask, err = r.runTasks(ctx, "one-task", oneTaskProcess, rest); err != nil {
+		return nil, err
 	}
 	if slices.Contains(o.Scenarios, "straight-through") {
 		if report.StraightThrough, err = r.straightThrough(ctx); err != nil {
 			return nil, err
 		}
 	}
+	if report.Realistic, err = r.runTasks(ctx, "realistic", realisticProcess, rest); err != nil {
+		return nil, err
+	}
+	if report.RealisticGRPC, err = r.runTasks(ctx, "realistic-grpc", realisticProcess, grpc); err != nil {
+		return nil, err
+	}
 	if after, ok := readUsage(o.PID); ok {
-		report.Server.LoadedBytes = after.memory
+		report.Server.LoadedBytes, report.Server.PeakBytes = after.memory, after.peakMemory
 	}
 	return report, nil
 }
 
+// restClient returns a client of server n modulo the number of servers.
+func (r *run) restClient(n int) *restClient {
+	return &restClient{connection: r.targets[n%len(r.targets)].connection()}
+}
+
 func (r *run) topology(ctx context.Context) (Server, error) {
-	c := r.target.connection()
+	c := r.targets[0].connection()
 	defer c.close()
 	status, body, err := c.do(ctx, "GET", "/v2/topology", "", nil)
 	if err != nil {
@@ -168,18 +195,18 @@ func (r *run) topology(ctx context.Context) (Server, error) {
 	}
 	version, _ := scanValue(body, "gatewayVersion")
 	partitions, _ := scanValue(body, "partitionsCount")
-	server := Server{URL: r.URL}
+	server := Server{URL: strings.Join(r.URLs, ",")}
 	server.Version = trimQuotes(version)
 	server.Partitions, _ = strconv.Atoi(trimQuotes(partitions))
 	return server, nil
 }
 
-// deploy deploys a model and returns its process definition key as raw JSON.
-func (r *run) deploy(ctx context.Context, id string, xml []byte) ([]byte, error) {
-	c := r.target.connection()
+// deploy deploys files and returns the first process definition key as raw JSON.
+func (r *run) deploy(ctx context.Context, files ...file) ([]byte, error) {
+	c := r.targets[0].connection()
 	defer c.close()
 	status, body, err := c.do(ctx, "POST", "/v2/deployments", "multipart/form-data; boundary="+boundary,
-		deploymentBody(id, xml))
+		deploymentBody(files))
 	if err != nil {
 		return nil, err
 	}

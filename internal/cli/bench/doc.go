@@ -1,8 +1,9 @@
-// Package bench is a load generator for any server of the Orchestration Cluster REST API.
+// Package bench is a load generator for any server of the Orchestration Cluster API.
 //
 // The one-task scenario creates instances with a service task and counts an instance when its job is completed. The
 // straight-through scenario creates instances with awaitCompletion, first on one connection to measure latency, then on
-// many to measure throughput.
+// many to measure throughput. The realistic scenarios run ten tasks, a decision, a message and a timer with 5 KB of
+// variables, over REST or gRPC.
 //
 //   - Without a rate, the load is a closed loop: each connection has one request in flight, and creation pauses while
 //     the backlog is full.

@@ -28,14 +28,14 @@ func scanValue(body []byte, key string) (found, rest []byte) {
 	return body[:end], body[end:]
 }
 
-// appendValues appends the unquoted value of every field named key.
-func appendValues(into [][]byte, body []byte, key string) [][]byte {
+// scanValues returns the unquoted value of every field named key.
+func scanValues(body []byte, key string) (values []string) {
 	for {
 		found, rest := scanValue(body, key)
 		if found == nil {
-			return into
+			return values
 		}
-		into = append(into, bytes.Clone(bytes.Trim(found, `"`)))
+		values = append(values, trimQuotes(found))
 		body = rest
 	}
 }

@@ -2,9 +2,9 @@ package bench
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
-	"net/http"
 	"os"
 	"sync"
 	"sync/atomic"
@@ -76,31 +76,26 @@ func (w *window) recordFailure(err error) {
 	}
 }
 
-// send posts a request, retrying on backpressure. It returns the body and whether the status was want, and counts
-// failures.
-func (w *window) send(ctx context.Context, c *connection, path string, body []byte, want int) ([]byte, bool) {
+// send performs a request, retrying on backpressure. It reports whether the request succeeded, and counts failures.
+func (w *window) send(ctx context.Context, request func() error) bool {
 	for attempt := 0; ; attempt++ {
-		status, response, err := c.do(ctx, "POST", path, "application/json", body)
-		switch {
-		case err == nil && status == want:
+		switch err := request(); {
+		case err == nil:
 			if w.consecutiveFailures.Load() != 0 {
 				w.consecutiveFailures.Store(0)
 			}
-			return response, true
+			return true
 		case ctx.Err() != nil:
-			return nil, false
-		case err != nil:
+			return false
+		case !errors.Is(err, errBackpressure):
 			w.recordFailure(err)
 			sleep(ctx, 10*time.Millisecond)
-			return nil, false
-		case status != http.StatusServiceUnavailable && status != http.StatusTooManyRequests:
-			w.recordFailure(fmt.Errorf("POST %s: expected %d, found %d: %.300s", path, want, status, response))
-			return nil, false
+			return false
 		}
 		w.refused.Add(1)
 		longest := min(5<<min(attempt, 6), 200)
 		if !sleep(ctx, time.Duration(1+rand.IntN(longest))*time.Millisecond) {
-			return nil, false
+			return false
 		}
 	}
 }

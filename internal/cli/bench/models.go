@@ -26,9 +26,16 @@ const serviceTaskXML = `<bpmn:sequenceFlow id="in" sourceRef="start" targetRef="
 
 const directFlowXML = `<bpmn:sequenceFlow id="in" sourceRef="start" targetRef="end"/>`
 
-// oneTaskModel returns a process with one service task whose job type is id.
-func oneTaskModel(id string) []byte {
-	return fmt.Appendf(nil, modelTemplate, id, fmt.Sprintf(serviceTaskXML, id))
+const smallVariables = `{"order":"A-1042","amount":129.95}`
+
+// oneTaskProcess returns a process with one service task whose job type is id.
+func oneTaskProcess(id string) taskProcess {
+	return taskProcess{
+		files:           []file{{id + ".bpmn", fmt.Appendf(nil, modelTemplate, id, fmt.Sprintf(serviceTaskXML, id))}},
+		tasks:           1,
+		appendVariables: func(b []byte) []byte { return append(b, smallVariables...) },
+		result:          func(job) string { return `{"approved":true,"rate":4}` },
+	}
 }
 
 // straightThroughModel returns a process with only a start and an end event.
@@ -39,9 +46,17 @@ func straightThroughModel(id string) []byte {
 
 const boundary = "tutti-bench-boundary"
 
-// deploymentBody returns the multipart body that deploys one file.
-func deploymentBody(name string, content []byte) []byte {
-	body := fmt.Appendf(nil, "--%s\r\nContent-Disposition: form-data; name=\"resources\"; "+
-		"filename=\"%s.bpmn\"\r\nContent-Type: text/xml\r\n\r\n", boundary, name)
-	return fmt.Appendf(append(body, content...), "\r\n--%s--\r\n", boundary)
+// file is a resource to deploy.
+type file struct {
+	name    string
+	content []byte
+}
+
+// deploymentBody returns the multipart body that deploys files.
+func deploymentBody(files []file) (body []byte) {
+	for _, f := range files {
+		body = fmt.Appendf(body, "--%s\r\nContent-Disposition: form-data; name=\"resources\"; "+
+			"filename=%q\r\nContent-Type: text/xml\r\n\r\n%s\r\n", boundary, f.name, f.content)
+	}
+	return fmt.Appendf(body, "--%s--\r\n", boundary)
 }

@@ -15,9 +15,10 @@ const clockTick = 10 * time.Millisecond
 
 // usage is the resource usage of an operating system process.
 type usage struct {
-	cpu     time.Duration // cumulative user and system time
-	written int64         // cumulative bytes written to storage
-	memory  int64         // resident bytes
+	cpu        time.Duration // cumulative user and system time
+	written    int64         // cumulative bytes written to storage
+	memory     int64         // resident bytes
+	peakMemory int64
 }
 
 // readUsage reads /proc/PID. It returns false if pid is 0 or /proc is unavailable.
@@ -40,6 +41,7 @@ func readUsage(pid int) (usage, bool) {
 	u := usage{cpu: time.Duration(user+system) * clockTick}
 	u.written = readProcField(filepath.Join(dir, "io"), "write_bytes:")
 	u.memory = readProcField(filepath.Join(dir, "status"), "VmRSS:") << 10
+	u.peakMemory = readProcField(filepath.Join(dir, "status"), "VmHWM:") << 10
 	return u, true
 }
 

@@ -17,7 +17,7 @@ import (
 
 // Spawned is a Tutti server that runs as a child process for a benchmark.
 type Spawned struct {
-	URL         string
+	addresses
 	PID         int
 	StartupTime time.Duration // time to first response
 	FileSystem  string
@@ -25,6 +25,12 @@ type Spawned struct {
 	cmd     *exec.Cmd
 	tempDir string // temporary directory; empty for in-memory storage
 	exited  chan error
+}
+
+// addresses is the part of the server's log entry "Ready." that says where it listens.
+type addresses struct {
+	URL  string `json:"api"`
+	GRPC string `json:"grpc"`
 }
 
 // startTimeout bounds the wait for the first response.
@@ -44,7 +50,7 @@ func Spawn(ctx context.Context, binary, parent string, partitions int, log io.Wr
 		s.FileSystem = fileSystemType(dir)
 	}
 	s.cmd = exec.Command(binary, "serve", "--data", data, "--listen", "127.0.0.1:0", "--management", "off",
-		"--log-format", "json", "--partitions", fmt.Sprint(partitions))
+		"--grpc", "127.0.0.1:0", "--log-format", "json", "--partitions", fmt.Sprint(partitions))
 	stderr, err := s.cmd.StderrPipe()
 	if err != nil {
 		return nil, err
@@ -54,7 +60,7 @@ func Spawn(ctx context.Context, binary, parent string, partitions int, log io.Wr
 		return nil, errors.Join(fmt.Errorf("starting %s: %w", binary, err), s.removeData())
 	}
 	s.PID = s.cmd.Process.Pid
-	ready := make(chan string, 1)
+	ready := make(chan addresses, 1)
 	go func() {
 		forwardLog(stderr, log, ready)
 		s.exited <- s.cmd.Wait()
@@ -66,18 +72,16 @@ func Spawn(ctx context.Context, binary, parent string, partitions int, log io.Wr
 	return s, nil
 }
 
-// forwardLog copies the server's log and sends the API address from it on ready.
-func forwardLog(stderr io.Reader, log io.Writer, ready chan<- string) {
+// forwardLog copies the server's log and sends the addresses from it on ready.
+func forwardLog(stderr io.Reader, log io.Writer, ready chan<- addresses) {
 	lines := bufio.NewScanner(stderr)
 	lines.Buffer(nil, 1<<20)
 	reported := false
 	for lines.Scan() {
-		var line struct {
-			API string `json:"api"`
-		}
-		if !reported && json.Unmarshal(lines.Bytes(), &line) == nil && line.API != "" {
+		var line addresses
+		if !reported && json.Unmarshal(lines.Bytes(), &line) == nil && line.URL != "" {
 			reported = true
-			ready <- line.API
+			ready <- line
 			continue
 		}
 		_, _ = fmt.Fprintf(log, "server: %s\n", lines.Bytes())
@@ -86,11 +90,11 @@ func forwardLog(stderr io.Reader, log io.Writer, ready chan<- string) {
 }
 
 // waitReady waits until the server has logged its address and responds there.
-func (s *Spawned) waitReady(ctx context.Context, ready <-chan string) error {
+func (s *Spawned) waitReady(ctx context.Context, ready <-chan addresses) error {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
 	select {
-	case s.URL = <-ready:
+	case s.addresses = <-ready:
 	case err := <-s.exited:
 		s.exited <- err
 		return fmt.Errorf("the server exited before it was ready: %w", err)

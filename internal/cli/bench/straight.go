@@ -3,29 +3,26 @@ package bench
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"sync"
 	"time"
 )
 
 func (r *run) straightThrough(ctx context.Context) (*StraightThrough, error) {
 	id := "bench-straight-" + r.id
-	definition, err := r.deploy(ctx, id, straightThroughModel(id))
+	definition, err := r.deploy(ctx, file{id + ".bpmn", straightThroughModel(id)})
 	if err != nil {
 		return nil, err
 	}
-	body := fmt.Appendf(nil, `{"processDefinitionKey":%s,"variables":{"order":"A-1042","amount":129.95},`+
-		`"awaitCompletion":true,"requestTimeout":30000}`, definition)
 	s := &StraightThrough{}
-	if s.One, err = r.measureAwait(ctx, body, 1, 0); err != nil {
+	if s.One, err = r.measureAwait(ctx, definition, 1, 0); err != nil {
 		return nil, err
 	}
-	s.Many, err = r.measureAwait(ctx, body, r.Connections, r.Rate)
+	s.Many, err = r.measureAwait(ctx, definition, r.Connections, r.Rate)
 	return s, err
 }
 
 // measureAwait measures instance creation with awaitCompletion on the given number of connections.
-func (r *run) measureAwait(ctx context.Context, body []byte, connections int, rate float64) (Await, error) {
+func (r *run) measureAwait(ctx context.Context, definition []byte, connections int, rate float64) (Await, error) {
 	r.Progress(fmt.Sprintf("straight-through: %d connections, %v after %v of warm-up", connections, r.Duration, r.Warmup))
 	working, stop := context.WithCancel(ctx)
 	defer stop()
@@ -34,7 +31,7 @@ func (r *run) measureAwait(ctx context.Context, body []byte, connections int, ra
 	tallies := make([]tally, connections)
 	var creating sync.WaitGroup
 	for i := range tallies {
-		creating.Go(func() { r.createAndAwait(working, w, body, &tallies[i]) })
+		creating.Go(func() { r.createAndAwait(working, r.restClient(i), w, definition, &tallies[i]) })
 	}
 	creating.Wait()
 	if err := w.abortError(ctx); err != nil {
@@ -50,15 +47,14 @@ func (r *run) measureAwait(ctx context.Context, body []byte, connections int, ra
 }
 
 // createAndAwait runs one connection's request loop.
-func (r *run) createAndAwait(ctx context.Context, w *window, body []byte, t *tally) {
-	c := r.target.connection()
+func (r *run) createAndAwait(ctx context.Context, c *restClient, w *window, definition []byte, t *tally) {
 	defer c.close()
 	for {
 		due, more := w.waitForNext(ctx, r.Warmup)
 		if !more {
 			return
 		}
-		if _, ok := w.send(ctx, c, "/v2/process-instances", body, http.StatusOK); !ok {
+		if !w.send(ctx, func() error { return c.createAndAwait(ctx, definition) }) {
 			continue
 		}
 		if now := time.Now(); w.contains(now) {

@@ -3,30 +3,44 @@ package bench
 import (
 	"context"
 	"fmt"
-	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 )
 
 const (
-	activators        = 2 // connections that poll for jobs
-	jobsPerActivation = 64
-	longPoll          = 5 * time.Second
-	drainTimeout      = 15 * time.Second // for completing the remaining jobs
+	minActivators = 2                // connections that poll for jobs; at least one per server
+	drainTimeout  = 15 * time.Second // without a completed instance, after which the remaining ones are given up
 )
 
-// taskLoad is the state of the one-task scenario.
+// taskProcess describes a process whose service tasks all have its ID as their job type.
+type taskProcess struct {
+	files           []file
+	tasks           int64
+	messageTask     string              // the element after which the instance waits for a message, if any
+	lastTask        string              // empty if there is only one
+	appendVariables func([]byte) []byte // for a new instance
+	result          func(job) string    // the variables that complete a job
+}
+
+// transport opens the connections of a load.
+type transport struct {
+	servers int
+	connect func(n int) (apiClient, error) // connects to server n modulo servers
+}
+
+// taskLoad is the state of a scenario with service tasks.
 type taskLoad struct {
 	*run
-	w       *window
-	id      string
-	create  []byte         // request body that creates an instance
-	slots   chan struct{}  // semaphore that limits active instances
-	jobs    chan []byte    // keys of activated jobs
-	created atomic.Int64   // including warm-up
-	done    atomic.Int64   // including warm-up and draining
-	working sync.WaitGroup // job completion goroutines
+	taskProcess
+	w          *window
+	id         string
+	definition []byte        // the key, as JSON
+	slots      chan struct{} // semaphore that limits active instances
+	jobs       chan job      // activated jobs
+	created    atomic.Int64  // including warm-up
+	done       atomic.Int64  // including warm-up and draining
 }
 
 // tally holds one goroutine's count and latencies.
@@ -35,60 +49,63 @@ type tally struct {
 	latency histogram
 }
 
-func (r *run) oneTask(ctx context.Context) (*OneTask, error) {
-	l := &taskLoad{
-		run:   r,
-		id:    "bench-one-task-" + r.id,
-		slots: make(chan struct{}, r.Backlog),
-		jobs:  make(chan []byte, 2*jobsPerActivation),
+// runTasks runs the scenario name if it is selected.
+func (r *run) runTasks(
+	ctx context.Context, name string, process func(id string) taskProcess, via transport,
+) (_ *Tasks, err error) {
+	if !slices.Contains(r.Scenarios, name) {
+		return nil, nil
 	}
-	definition, err := r.deploy(ctx, l.id, oneTaskModel(l.id))
-	if err != nil {
+	id := "bench-" + name + "-" + r.id
+	l := &taskLoad{
+		run: r, taskProcess: process(id), id: id,
+		slots: make(chan struct{}, r.Backlog), jobs: make(chan job, 2*jobsPerActivation),
+	}
+	clients := make([]apiClient, 2*r.Connections+max(minActivators, via.servers))
+	for i := range clients {
+		if clients[i], err = via.connect(i); err != nil {
+			return nil, fmt.Errorf("%s: cannot connect: %w", name, err)
+		}
+		defer clients[i].close()
+	}
+	if l.definition, err = r.deploy(ctx, l.files...); err != nil {
 		return nil, err
 	}
-	l.create = fmt.Appendf(nil, `{"processDefinitionKey":%s,"variables":{"order":"A-1042","amount":129.95}}`, definition)
-	r.Progress(fmt.Sprintf("one-task: %d connections, %v after %v of warm-up", r.Connections, r.Duration, r.Warmup))
+	r.Progress(fmt.Sprintf("%s: %d connections, %v after %v of warm-up", name, r.Connections, r.Duration, r.Warmup))
 
 	working, stop := context.WithCancel(ctx)
 	defer stop()
 	l.w = r.newWindow(stop, r.Rate)
 	usagePerInstance := r.measureUsage(working, l.w)
-	completed := make([]tally, r.Connections)
-	activating := l.startWorkers(working, completed)
-	created := make([]tally, r.Connections)
-	var creating sync.WaitGroup
-	for i := range created {
-		creating.Go(func() { l.createInstances(working, &created[i]) })
+	created, completed := make([]tally, r.Connections), make([]tally, r.Connections)
+	var creating, activating, completing sync.WaitGroup
+	for _, c := range clients[2*r.Connections:] {
+		activating.Go(func() { l.activateJobs(working, c) })
+	}
+	for i := range r.Connections {
+		creating.Go(func() { l.createInstances(working, clients[i], &created[i]) })
+		completing.Go(func() { l.completeJobs(working, clients[r.Connections+i], &completed[i]) })
 	}
 	creating.Wait()
+	r.Progress(name + ": draining remaining jobs")
 	l.drain(working)
 	stop()
 	activating.Wait()
 	close(l.jobs)
-	l.working.Wait()
+	completing.Wait()
 	if err := l.w.abortError(ctx); err != nil {
 		return nil, err
 	}
 	return l.report(created, completed, usagePerInstance), nil
 }
 
-func (l *taskLoad) startWorkers(ctx context.Context, completed []tally) *sync.WaitGroup {
-	var activating sync.WaitGroup
-	for range activators {
-		activating.Go(func() { l.activateJobs(ctx) })
-	}
-	for i := range completed {
-		l.working.Go(func() { l.completeJobs(ctx, &completed[i]) })
-	}
-	return &activating
-}
-
 func (l *taskLoad) report(
 	created, completed []tally, usagePerInstance func(int64) (cpu, generator *float64, written *int64),
-) *OneTask {
+) *Tasks {
 	in, out := mergeTallies(created), mergeTallies(completed)
+	out.count /= l.tasks // instances finish in waves, so counting only last jobs would depend on where the window ends
 	seconds := l.Duration.Seconds()
-	return &OneTask{
+	return &Tasks{
 		Load:             l.summarize(l.w, l.Connections, l.Rate, usagePerInstance, out.count),
 		Backlog:          l.Backlog,
 		Created:          in.count,
@@ -109,9 +126,8 @@ func mergeTallies(tallies []tally) *tally {
 }
 
 // createInstances creates instances until the window ends. Each acquires a slot, which completeJobs releases.
-func (l *taskLoad) createInstances(ctx context.Context, t *tally) {
-	c := l.target.connection()
-	defer c.close()
+func (l *taskLoad) createInstances(ctx context.Context, c apiClient, t *tally) {
+	var variables []byte
 	timeUp, cancel := context.WithDeadline(ctx, l.w.to)
 	defer cancel()
 	for {
@@ -124,11 +140,12 @@ func (l *taskLoad) createInstances(ctx context.Context, t *tally) {
 		case <-timeUp.Done():
 			return
 		}
+		variables = l.appendVariables(variables[:0])
 		if l.w.interval == 0 {
 			due = time.Now() // waiting for a slot is not server latency
 		}
-		if _, ok := l.w.send(ctx, c, "/v2/process-instances", l.create, http.StatusOK); !ok {
-			<-l.slots
+		if !l.w.send(ctx, func() error { return c.createInstance(ctx, l.definition, variables) }) {
+			l.releaseSlot()
 			continue
 		}
 		l.created.Add(1)
@@ -139,55 +156,55 @@ func (l *taskLoad) createInstances(ctx context.Context, t *tally) {
 	}
 }
 
-func (l *taskLoad) activateJobs(ctx context.Context) {
-	c := l.target.connection()
-	defer c.close()
-	body := fmt.Appendf(nil, `{"type":%q,"worker":"bench","timeout":60000,"maxJobsToActivate":%d,"requestTimeout":%d}`,
-		l.id, jobsPerActivation, longPoll.Milliseconds())
-	var found [][]byte
-	for ctx.Err() == nil {
-		response, ok := l.w.send(ctx, c, "/v2/jobs/activation", body, http.StatusOK)
-		if !ok {
-			continue
-		}
-		if found = appendValues(found[:0], response, "jobKey"); len(found) == 0 {
-			found = appendValues(found, response, "key")
-		}
-		for _, key := range found {
-			select {
-			case l.jobs <- key:
-			case <-ctx.Done():
-				return
-			}
-		}
+// releaseSlot allows another instance to be created.
+func (l *taskLoad) releaseSlot() {
+	select {
+	case <-l.slots:
+	default: // a creation that only appeared to fail releases its slot twice
 	}
 }
 
-func (l *taskLoad) completeJobs(ctx context.Context, t *tally) {
-	c := l.target.connection()
-	defer c.close()
-	body := []byte(`{"variables":{"approved":true,"rate":4}}`)
-	for key := range l.jobs {
+func (l *taskLoad) activateJobs(ctx context.Context, c apiClient) {
+	for ctx.Err() == nil {
+		l.w.send(ctx, func() error {
+			jobs, err := c.activateJobs(ctx, l.id)
+			for _, j := range jobs {
+				select {
+				case l.jobs <- j:
+				case <-ctx.Done():
+				}
+			}
+			return err
+		})
+	}
+}
+
+func (l *taskLoad) completeJobs(ctx context.Context, c apiClient, t *tally) {
+	for j := range l.jobs {
 		startedAt := time.Now()
-		if _, ok := l.w.send(ctx, c, "/v2/jobs/"+string(key)+"/completion", body, http.StatusNoContent); !ok {
+		if !l.w.send(ctx, func() error { return c.completeJob(ctx, j.key, l.result(j)) }) {
 			continue
-		}
-		l.done.Add(1)
-		select {
-		case <-l.slots:
-		default: // the creation appeared to fail and already released its slot
 		}
 		if now := time.Now(); l.w.contains(now) {
 			t.count++
 			t.latency.add(now.Sub(startedAt))
 		}
+		switch {
+		case l.tasks == 1 || j.element == l.lastTask:
+			l.done.Add(1)
+			l.releaseSlot()
+		case j.element == l.messageTask:
+			l.w.send(ctx, func() error { return c.publishMessage(ctx, l.id, j.orderID) })
+		}
 	}
 }
 
-// drain waits up to drainTimeout for all created instances to complete.
+// drain waits until all created instances have completed, or none has for drainTimeout.
 func (l *taskLoad) drain(ctx context.Context) {
-	l.Progress("one-task: draining remaining jobs")
-	until := time.Now().Add(drainTimeout)
-	for l.done.Load() < l.created.Load() && time.Now().Before(until) && sleep(ctx, 5*time.Millisecond) {
+	done, progressAt := l.done.Load(), time.Now()
+	for done < l.created.Load() && time.Since(progressAt) < drainTimeout && sleep(ctx, 5*time.Millisecond) {
+		if n := l.done.Load(); n > done {
+			done, progressAt = n, time.Now()
+		}
 	}
 }

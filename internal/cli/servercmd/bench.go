@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -27,30 +28,34 @@ func benchCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "bench",
 		Short: "Benchmark a server",
-		Long: `Run one-task and straight-through processes against a server and print a JSON report of
+		Long: `Run generated processes against a server and print a JSON report of
 throughput, latency, rejected requests and resource usage.
 
 --spawn starts and measures a temporary Tutti server. --url targets any server of the
 Orchestration Cluster API; add --pid to measure its resource usage on this machine.`,
 		Example: `  tutti bench --spawn --duration 30s
   tutti bench --url http://127.0.0.1:8080 --pid 4242 --connections 16
-  tutti bench --spawn --scenario one-task --rate 2000`,
+  tutti bench --spawn --scenario one-task --rate 2000
+  tutti bench --spawn --scenario realistic,realistic-grpc`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if f.spawn && (c.Flags().Changed("url") || c.Flags().Changed("pid")) {
-				return errors.New("--spawn cannot be combined with --url or --pid")
+			if f.spawn && (c.Flags().Changed("url") || c.Flags().Changed("grpc") || c.Flags().Changed("pid")) {
+				return errors.New("--spawn cannot be combined with --url, --grpc or --pid")
 			}
 			return f.run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}
 	flags := c.Flags()
 	flags.SortFlags = false
-	flags.StringVar(&f.options.URL, "url", "http://127.0.0.1:8080", "URL of the server")
+	flags.StringSliceVar(&f.options.URLs, "url", []string{"http://127.0.0.1:8080"},
+		"URL of the server, or of several nodes to spread the connections over")
+	flags.StringSliceVar(&f.options.GRPC, "grpc", nil, "gRPC addresses (HOST:PORT) for the scenario realistic-grpc")
 	flags.IntVar(&f.options.PID, "pid", 0, "process ID of a local server, to measure its resource usage")
 	flags.BoolVar(&f.spawn, "spawn", false, "start a temporary server")
 	flags.StringVar(&f.data, "data", os.TempDir(), `with --spawn: parent of the temporary data directory, or "memory"`)
 	flags.IntVar(&f.partitions, "partitions", 1, "with --spawn: number of partitions")
-	flags.StringSliceVar(&f.options.Scenarios, "scenario", bench.Scenarios, "scenarios to run")
+	flags.StringSliceVar(&f.options.Scenarios, "scenario", bench.DefaultScenarios,
+		"scenarios to run: "+strings.Join(bench.Scenarios, ", "))
 	flags.DurationVar(&f.options.Duration, "duration", 10*time.Second, "measurement time per scenario")
 	flags.DurationVar(&f.options.Warmup, "warmup", 2*time.Second, "warm-up time per scenario")
 	flags.IntVar(&f.options.Connections, "connections", 32,
@@ -77,7 +82,7 @@ func (f *benchFlags) run(ctx context.Context, out, log io.Writer) (err error) {
 			return err
 		}
 		defer func() { err = errors.Join(err, spawned.Stop()) }()
-		f.options.URL, f.options.PID = spawned.URL, spawned.PID
+		f.options.URLs, f.options.GRPC, f.options.PID = []string{spawned.URL}, []string{spawned.GRPC}, spawned.PID
 	}
 	report, err := bench.Run(ctx, f.options)
 	if err != nil {

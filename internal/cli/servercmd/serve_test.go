@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/tutti-io/tutti/internal/cli/clientcmd"
+	"github.com/tutti-io/tutti/internal/cli/bench"
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
@@ -207,25 +208,26 @@ func TestDemoWithAuthentication(t *testing.T) {
 }
 
 func TestBenchPrintsOneObject(t *testing.T) {
-	s, _ := startTestServer(t, nil)
-	out, err := run(t, context.Background(), "bench", "--quiet", "--url", "http://"+s.apiListener.Addr().String(),
-		"--duration", "200ms", "--warmup", "50ms", "--connections", "2")
-	var report struct {
-		OneTask struct {
-			Completed, Left, Failed int64
-			FirstError              string
+	s, _ := startTestServer(t, func(c *config.Config) { c.GRPC = "127.0.0.1:0" })
+	for duration := 200 * time.Millisecond; ; duration *= 4 { // a slow machine needs longer to complete anything
+		out, err := run(t, t.Context(), "bench", "--quiet", "--url", s.url(), "--grpc", s.grpcListener.Addr().String(),
+			"--scenario", strings.Join(bench.Scenarios, ","), "--duration", duration.String(), "--warmup", "0s",
+			"--connections", "2", "--backlog", "4")
+		var report bench.Report
+		if err != nil || json.Unmarshal([]byte(out), &report) != nil {
+			t.Fatalf("%v\n%s", err, out)
 		}
-		StraightThrough struct {
-			ManyConnections struct{ Completed, Failed int64 }
+		fewest := report.StraightThrough.Many.Completed
+		for _, load := range []*bench.Tasks{report.OneTask, report.Realistic, report.RealisticGRPC} {
+			if fewest = min(fewest, load.Completed); load.Incomplete+load.Failed != 0 || duration > 10*time.Second {
+				t.Fatal(out)
+			}
+		}
+		if fewest > 0 {
+			break
 		}
 	}
-	if err != nil || json.Unmarshal([]byte(out), &report) != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	if one := report.OneTask; one.Completed == 0 || one.Left != 0 || one.Failed != 0 ||
-		report.StraightThrough.ManyConnections.Completed == 0 {
-		t.Errorf("%s", out)
-	}
+	operator{t, s}.expect("POST /v2/process-instances/search", `{"filter":{"state":"ACTIVE"}}`, 200, `"items":[]`)
 }
 
 func TestCrossSiteRequestsAreRejected(t *testing.T) {
