@@ -99,7 +99,7 @@ func (b *batchFlags) apply(
 	case !hasFilter:
 		return usageErrorf("expected keys or a filter such as --process ID, found neither")
 	}
-	filter, err := b.filters.parse(s.now())
+	filter, err := b.filters.parse(ctx, s)
 	if err == nil {
 		err = a.restrict(&filter)
 	}
@@ -135,6 +135,13 @@ func (a batchAction) reportNoMatches(ctx context.Context, s *session, filter ins
 
 // confirm shows the server's count and returns nil if the user agrees.
 func (b *batchFlags) confirm(ctx context.Context, s *session, a batchAction, filter instanceFilter) error {
+	if b.yes { // an exact count can take many requests, and it would not be shown
+		found, err := s.searchFirstInstance(ctx, filter.ProcessInstanceFilter)
+		if err == nil && len(found.Items) == 0 {
+			return errNoMatches
+		}
+		return err
+	}
 	count, err := countInstances(ctx, s, filter.ProcessInstanceFilter)
 	question := oneLine(fmt.Sprintf("%s %s%s on %s?",
 		a.verb, countOf(int(count), "process instance"), a.details, s.clusterAddress()))
@@ -143,8 +150,6 @@ func (b *batchFlags) confirm(ctx context.Context, s *session, a batchAction, fil
 		return err
 	case count == 0:
 		return errNoMatches
-	case b.yes:
-		return nil
 	case !s.isTerminal(s.in):
 		return usageErrorf("%s Confirm with --yes.", question)
 	}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -42,7 +43,13 @@ func TestCountExceedsTheCapOnTotals(t *testing.T) {
 		}
 		c.Advance(time.Hour)
 	}
+	var searches atomic.Int32
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { // caps totals at 3
+		if r.URL.Path != "/v2/process-instances/search" {
+			c.Handler().ServeHTTP(w, r)
+			return
+		}
+		searches.Add(1)
 		response := httptest.NewRecorder()
 		c.Handler().ServeHTTP(response, r)
 		var body map[string]any
@@ -61,5 +68,10 @@ func TestCountExceedsTheCapOnTotals(t *testing.T) {
 		if got := p.run(t, line); got != want {
 			t.Errorf("%s: got %q, want %q", line, got, want)
 		}
+	}
+	searches.Store(0)
+	got := p.run(t, "tutti cancel --process parcel --yes")
+	if got != "Canceled 16 of 16 process instances.\n" || searches.Load() != 1 {
+		t.Errorf("--yes needs no count: got %q after %d searches, want one search", got, searches.Load())
 	}
 }

@@ -23,7 +23,7 @@ func countCommand() commandSpec {
 			f.BoolVarP(&all, "all", "a", false, "include finished instances")
 		},
 		run: func(ctx context.Context, s *session, args []string) error {
-			filter, err := filters.parseForListing(s.now(), all, args)
+			filter, err := filters.parseForListing(ctx, s, all, args)
 			if err != nil {
 				return err
 			}

@@ -51,7 +51,12 @@ step is retried. A job without retries gets one.
 		example: "  tutti resolve 2251799813685290\n  tutti retry --process payment --error 503",
 		run: func(ctx context.Context, s *session, args []string) error {
 			return batch.apply(ctx, s, resolveAction, args, func(key string) error { return resolveByKey(ctx, s, key) },
-				func(_ *batchAction, filter *instanceFilter) error { return selectOwnIncidents(ctx, s, filter) })
+				func(_ *batchAction, filter *instanceFilter) error {
+					if err := selectOwnIncidents(ctx, s, filter); err != nil || s.dryRun {
+						return err
+					}
+					return reportSuspended(ctx, s, *filter)
+				})
 		},
 	}}
 }
@@ -67,16 +72,38 @@ func selectOwnIncidents(ctx context.Context, s *session, filter *instanceFilter)
 	if s.dryRun {
 		return nil
 	}
-	all, err := countInstances(ctx, s, withParents)
+	all, err := s.searchFirstInstance(ctx, withParents)
 	if err != nil {
 		return err
 	}
-	own, err := countInstances(ctx, s, filter.ProcessInstanceFilter)
-	if err == nil && all > own {
-		s.logf("Skipping %s with incidents only in child instances. Those are resolved only if the child matches too.",
-			countOf(int(all-own), "process instance"))
+	const explanation = "with incidents only in child instances. Those are resolved only if the child matches too."
+	if all.Page.HasMoreTotalItems {
+		s.logf("Skipping any process instances %s", explanation)
+		return nil
+	}
+	own, err := s.searchFirstInstance(ctx, filter.ProcessInstanceFilter)
+	if err == nil && all.Page.TotalItems > own.Page.TotalItems {
+		s.logf("Skipping %s %s", countOf(int(all.Page.TotalItems-own.Page.TotalItems), "process instance"), explanation)
 	}
 	return err
+}
+
+// reportSuspended reports the instances that would match the filter if they were not suspended.
+func reportSuspended(ctx context.Context, s *session, filter instanceFilter) error {
+	if len(filter.states) > 0 { // --state excludes them explicitly
+		return nil
+	}
+	filter.State = client.Eq(client.ProcessInstanceSuspended)
+	found, err := s.searchFirstInstance(ctx, filter.ProcessInstanceFilter)
+	if err != nil || found.Page.TotalItems == 0 {
+		return err
+	}
+	skipped := countOf(int(found.Page.TotalItems), "suspended process instance")
+	if found.Page.HasMoreTotalItems {
+		skipped = "more than " + skipped
+	}
+	s.logf(`Skipping %s with incidents: run "tutti resume" first.`, skipped)
+	return nil
 }
 
 // resolveByKey resolves the incident with the given key, or all incidents of the process instance with that key.

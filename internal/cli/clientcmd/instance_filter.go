@@ -48,11 +48,13 @@ func (ff *filterFlags) declare(f *pflag.FlagSet) {
 type instanceFilter struct {
 	client.ProcessInstanceFilter
 	processID string
+	errorText string
 	states    []client.ProcessInstanceState
 }
 
 // parse validates the flags. processIDs holds the optional argument that is equivalent to --process.
-func (ff *filterFlags) parse(now time.Time, processIDs ...string) (filter instanceFilter, err error) {
+func (ff *filterFlags) parse(ctx context.Context, s *session, processIDs ...string) (filter instanceFilter, err error) {
+	now := s.now()
 	conditions := slices.Clone(ff.conditions)
 	for _, id := range processIDs {
 		conditions = append(conditions, filterCondition{"process", id})
@@ -70,12 +72,17 @@ func (ff *filterFlags) parse(now time.Time, processIDs ...string) (filter instan
 			return filter, usageErrorf("--%s: %v, found %q", c.flag, err, c.value)
 		}
 	}
-	return filter, nil
+	if filter.errorText != "" {
+		filter.ErrorMessage, err = s.containsText(ctx, filter.errorText)
+	}
+	return filter, err
 }
 
 // parseForListing is like parse, but excludes finished instances unless all, --state or --ended is set.
-func (ff *filterFlags) parseForListing(now time.Time, all bool, processIDs []string) (instanceFilter, error) {
-	filter, err := ff.parse(now, processIDs...)
+func (ff *filterFlags) parseForListing(
+	ctx context.Context, s *session, all bool, processIDs []string,
+) (instanceFilter, error) {
+	filter, err := ff.parse(ctx, s, processIDs...)
 	if !all && filter.State.IsZero() && filter.EndDate.IsZero() {
 		filter.EndDate = runningInstances.EndDate
 	}
@@ -83,6 +90,19 @@ func (ff *filterFlags) parseForListing(now time.Time, all bool, processIDs []str
 }
 
 var likeEscaper = strings.NewReplacer(`\`, `\\`, `*`, `\*`, `?`, `\?`)
+
+// containsText returns a filter for a substring. It ignores case unless the server is Camunda 8, which would take the
+// prefix "(?i)" literally.
+func (s *session) containsText(ctx context.Context, text string) (client.Filter[string], error) {
+	pattern := "*" + likeEscaper.Replace(text) + "*"
+	if !s.dryRun {
+		topology, err := s.client.GetTopology(ctx)
+		if err != nil || !strings.Contains(topology.GatewayVersion, "+tutti") {
+			return client.Like(pattern), err
+		}
+	}
+	return client.Like("(?i)" + pattern), nil
+}
 
 func (f *instanceFilter) add(c filterCondition, now time.Time) (err error) {
 	switch c.flag {
@@ -105,7 +125,7 @@ func (f *instanceFilter) add(c filterCondition, now time.Time) (err error) {
 		}
 		f.HasIncident = client.Some(hasIncident)
 	case "error":
-		f.ErrorMessage = client.Like("*" + likeEscaper.Replace(c.value) + "*")
+		f.errorText = c.value
 	case "business-id":
 		if f.BusinessID = client.Eq(c.value); strings.ContainsAny(c.value, "*?") {
 			f.BusinessID = client.Like(c.value)

@@ -63,7 +63,7 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 			filters.declare(f)
 		},
 		run: func(ctx context.Context, s *session, args []string) error {
-			filter, err := filters.parseForListing(s.now(), listFlags.all, args)
+			filter, err := filters.parseForListing(ctx, s, listFlags.all, args)
 			if err != nil {
 				return err
 			}

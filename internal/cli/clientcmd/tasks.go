@@ -55,7 +55,8 @@ func taskCommands() []commandSpec {
 					return []any{t.UserTaskKey, t.Name.Or(t.ElementID), t.ProcessDefinitionID, formatEnum(t.State),
 						assigneeOrCandidates(t), s.relativeTime(t.CreationDate)}
 				})
-			if err != nil || hasTasks || s.json {
+			// Jobs cannot be searched by assignee or group, so the hint could name an unrelated task.
+			if err != nil || hasTasks || s.json || assignee != "" || group != "" {
 				return err
 			}
 			return hintJobBasedTask(ctx, s, process)
