@@ -73,6 +73,10 @@ func (s *server) seedHistory(ctx context.Context, password string) error {
 	s.setupMu.Unlock()
 	return history.Seed(ctx, history.Options{
 		Cluster: cluster, Password: password, End: time.Now(),
+		WaitIdle: func(ctx context.Context) error {
+			_, err := s.cluster.WaitIdle(ctx)
+			return err
+		},
 		LogIn: func(username string) (*client.Client, error) {
 			return connect(s.cluster.Handler(), client.BasicAuth(username, password))
 		},

@@ -30,6 +30,7 @@ var resources embed.FS
 type Options struct {
 	Cluster  *client.Client                                // has all permissions
 	LogIn    func(username string) (*client.Client, error) // returns a new client that authenticates with Password
+	WaitIdle func(context.Context) error                   // blocks until the engine has no work in progress
 	Password string                                        // of all users
 	End      time.Time                                     // the present
 }
@@ -66,6 +67,10 @@ func Seed(ctx context.Context, o Options) error {
 		}
 		if err := a.run(ctx); err != nil {
 			return fmt.Errorf("seeding %s: %w", a.subject, err)
+		}
+		// The engine can respond before an instance reaches its next wait state. The clock must not move until then.
+		if err := o.WaitIdle(ctx); err != nil {
+			return err
 		}
 	}
 	return o.Cluster.ResetClock(ctx)
