@@ -14,7 +14,7 @@ import { ActivityStrip, Timeline } from './components/timeline'
 import { Toasts } from './components/toasts'
 import { TopBar } from './components/top-bar'
 import { resumeExample } from './example/order-example'
-import { t } from './lib/i18n'
+import { setPageTranslated, t } from './lib/i18n'
 import { usePageTitle } from './lib/page-title'
 import { findRedirect } from './lib/redirects'
 import { timeZone } from './lib/time-zone'
@@ -37,11 +37,15 @@ const Batches = lazy(() => import('./pages/batch-operations'))
 const Batch = lazy(() => import('./pages/batch-operations/details'))
 const Evaluation = lazy(() => import('./pages/decisions/evaluation'))
 
+// isTranslated reports whether the page at a path has translations.
+const isTranslated = (pathname: string) => navItemAt(pathname)?.to === '/tasks'
+
 export function App() {
   const isLoginRequired = useLoginRequired()
   const tenant = useTenant()
   const zone = timeZone.useValue()
   const [pathname] = useLocation()
+  setPageTranslated(isLoginRequired || isTranslated(pathname))
   usePageTitle(isLoginRequired ? t('Log in') : navItemAt(pathname)?.name, 'area')
   useEffect(() => void resumeExample(), [])
   if (isLoginRequired) return <Login />

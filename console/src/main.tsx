@@ -11,9 +11,7 @@ import { startLiveUpdates } from './api/live-updates'
 import { queryClient } from './api/query'
 import { loadServerInfo } from './api/server-info'
 import { App } from './app'
-import { language } from './lib/i18n'
 
-document.documentElement.lang = language
 await loadServerInfo()
 startLiveUpdates()
 createRoot(document.getElementById('app')!).render(

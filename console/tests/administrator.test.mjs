@@ -29,6 +29,7 @@ const s = setUpConsole(
     await s.post('/mapping-rules', { mappingRuleId: 'staff', name: 'Staff', claimName: 'team', claimValue: 'office' })
     await s.post('/global-task-listeners', { id: 'notify', type: 'send-mail', eventTypes: ['creating'] })
     await s.logIn('ida')
+    await s.shiftBrowserClock(400 * 86_400_000)
   },
   ...withLogin,
   '--data',
@@ -193,7 +194,7 @@ test('lists, pickers and the audit log reach beyond their first page', async () 
     return rows.textContent.includes('team-219')
   })
   await link('Audit log').click()
-  for (const condition of ['ida', 'operation assign', 'type role', 'entity clerk', 'entity other'])
+  for (const condition of ['ida', 'operation assign', 'type role', 'entity clerk', 'entity other', 'time yesterday..'])
     await search(condition)
   await see('1 entry')
   await s.page.getByRole('row', { name: 'ida Assign role clerk group claims' }).waitFor()
@@ -293,6 +294,7 @@ test('a user without permissions changes the password, in German', async () => {
   s.allowStatus(403)
   await s.open('/admin/users')
   await see('You do not have permission to see this page.')
+  await s.open('/tasks')
   await button(/: nina$/).click()
   await button('Passwort ändern').click()
   await fill({ 'Aktuelles Passwort': 'guess', 'Neues Passwort': 'her-own', 'Neues Passwort wiederholen': 'her-own' })

@@ -109,6 +109,13 @@ test('groups all incidents by cause and retries only the selected cause', async 
   await field('Filter').press('Enter')
   await see(/^8 incidents/) // 10, and 100 to 106
 
+  const repairCount = await s.failResponses(/process-instances\/search/, 500)
+  await button('Retry these 8').click()
+  await see('Could not load the number of matches.')
+  assert.ok(await button('Retry … instances').isDisabled())
+  await s.confirm('Back')
+  repairCount()
+
   const restore = await s.failResponses(/incident-resolution/)
   await button('Retry these 8').click()
   await s.confirm('Retry 8 instances')
@@ -178,6 +185,14 @@ test('each iteration shows its own incident and variables', async () => {
   await openTab('Incidents 1')
   await follow('No lamp left')
   await see('No lamp left', region('Incident'))
+})
+
+test('the diagram counts iterations, and a multi-instance body only if it has none', async () => {
+  await start('pack') // fails at the body; the instance of the previous test has three iterations and one incident
+  await s.open('/processes/pack')
+  await see(/^4 active elements/)
+  await button('Incidents', true).click()
+  await button('Step 2', true).waitFor()
 })
 
 test('an instance links to its tasks and decision instances', async () => {

@@ -44,15 +44,20 @@ interface Rows {
   'group-workload': Workload
   'incident-groups': IncidentGroup
   'element-durations': ElementDuration
+  'instances-by-process': { processDefinitionId: string; tenantId: string; instances: number }
+  'multi-instance-bodies': { elementId: string; active: number; incidents: number }
   'job-backlog': JobBacklog
 }
+
+export const fetchConsoleStatistics = <N extends keyof Rows>(name: N, filter?: object, signal?: AbortSignal) =>
+  getConsoleJson<Rows[N][]>(`/console/statistics/${name}`, signal, { filter })
 
 // useConsoleStatistics aggregates all matches of a filter on the server. It requests nothing without a filter.
 export function useConsoleStatistics<N extends keyof Rows>(name: N, filter: object | undefined) {
   const isLive = name !== 'element-durations' // which reads the whole history of a process
   return useQuery<Rows[N][]>({
     queryKey: [isLive ? 'live' : 'once', name, filter, useTenant()],
-    queryFn: ({ signal }) => getConsoleJson(`/console/statistics/${name}`, signal, { filter }),
+    queryFn: ({ signal }) => fetchConsoleStatistics(name, filter, signal),
     enabled: !!filter,
     gcTime: 0,
   })

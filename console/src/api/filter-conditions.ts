@@ -21,6 +21,8 @@ export function dateFilter(text: string) {
 export const anyOf = <T>(values: T[]) => (values.length === 1 ? values[0] : { $in: values })
 // containsText returns an API condition that matches text as a literal substring, ignoring case.
 export const containsText = (text: string) => ({ $like: `(?i)*${text.replace(/[\\*?]/g, '\\$&')}*` })
+// likeQuery returns the query parameter that searches IDs and names where the filter has no $like.
+export const likeQuery = (text: string) => (text ? { like: containsText(text).$like } : undefined)
 // parseKey returns text if it has 1 to 19 digits and nothing else, and throws otherwise.
 export const parseKey = (text: string) => expect(/^\d{1,19}$/.test(text), t('a numeric key'), text)
 export const parseVersion = (text: string) => +expect(/^[1-9]\d{0,8}$/.test(text), 'a version number', text)

@@ -96,14 +96,27 @@ export const useAll = <O extends SearchOperation>(operation: O, request: SearchR
     enabled,
   })
 
-// useList runs a search with cursor paging and live updates. The order is in the URL as "field" or "-field".
+// parseSort and formatSort convert between an order and its text in a URL: "field" or "-field".
+export const parseSort = (text: string): Sort => ({
+  field: text.replace(/^-/, ''),
+  order: text.startsWith('-') ? 'DESC' : 'ASC',
+})
+export const formatSort = ({ field, order }: Sort) => (order === 'DESC' ? '-' : '') + field
+
+// useUrlSort returns the order in a URL parameter, if there is one, and a function that changes it.
+function useUrlSort(param: string) {
+  const [params, updateUrl] = useUrlState()
+  const text = params.get(param)
+  return [text ? parseSort(text) : undefined, (sort: Sort) => void updateUrl({ [param]: formatSort(sort) })] as const
+}
+
+// useList runs a search with cursor paging and live updates. The order is in the URL.
 export function useList<O extends SearchOperation>(
   operation: O,
   { filterError, sortParam = 'sort', enabled = true, ...request }: ListOptions<O> = {},
 ) {
-  const [params, updateUrl] = useUrlState()
-  const chosen = params.get(sortParam)
-  if (chosen) request.sort = [{ field: chosen.replace(/^-/, ''), order: chosen.startsWith('-') ? 'DESC' : 'ASC' }]
+  const [chosenSort, setSort] = useUrlSort(sortParam)
+  if (chosenSort) request.sort = [chosenSort]
   const isEnabled = enabled && !filterError && can(operation)
   const query = useInfiniteQuery({
     queryKey: ['live', operation, 'pages', request, isEnabled],
@@ -128,7 +141,7 @@ export function useList<O extends SearchOperation>(
     filterError,
     refetch: query.refetch,
     sort: request.sort?.[0],
-    setSort: ({ field, order }: Sort) => void updateUrl({ [sortParam]: (order === 'DESC' ? '-' : '') + field }),
+    setSort,
     hasNextPage: query.hasNextPage,
     loadNextPage: () => void (query.isFetchingNextPage || query.fetchNextPage()),
   }
@@ -145,6 +158,21 @@ export const completeList = <T>(
   error,
   refetch,
 })
+
+// useSortedList sorts a completeList by one of the given values. Without an order in the URL, the items keep theirs.
+export function useSortedList<T>(
+  list: List<T>,
+  values: Record<string, (item: T) => string | number>,
+  sortParam = 'sort',
+): List<T> {
+  const [sort, setSort] = useUrlSort(sortParam)
+  if (!sort || !Object.hasOwn(values, sort.field)) return { ...list, setSort }
+  const compare = (a: T, b: T) => {
+    const [first, second] = (sort.order === 'ASC' ? [a, b] : [b, a]).map(values[sort.field])
+    return typeof first === 'number' ? first - Number(second) : first.localeCompare(String(second))
+  }
+  return { ...list, id: formatSort(sort), items: [...list.items].sort(compare), sort, setSort }
+}
 
 // chunks splits keys into lists that fit into one $in condition.
 export const chunks = (keys: string[]) =>

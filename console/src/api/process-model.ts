@@ -30,6 +30,7 @@ export interface Model {
   mappings: Record<string, Mapping[]> // by element ID
   forms: string[] // IDs of referenced forms
   decisions: string[]
+  hasMultiInstance: boolean
 }
 
 // descendants returns the XML elements below doc with a local name, in any namespace.
@@ -46,6 +47,7 @@ export function parseModel(xml: string, id?: string): Model {
     title: process?.getAttribute('name') ?? '',
     forms: [],
     decisions: [],
+    hasMultiInstance: descendants(doc, 'multiInstanceLoopCharacteristics').length > 0,
     noun: 'instance',
     names: {},
     types: {},

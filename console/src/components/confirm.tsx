@@ -73,7 +73,7 @@ function ConfirmDialog({ pending, onClose }: { pending: Pending; onClose: () => 
           disabled={command.isPending || (isBulk && !count.data?.totalItems)}
           onClick={() => command.mutate()}
         >
-          {isBulk && !count.data ? t('Counting…') : action}
+          {count.isFetching ? t('Counting…') : action}
         </button>
       </div>
     </Dialog>

@@ -39,7 +39,7 @@ export function MigrateDialog({
   onClose,
 }: MigrateDialogProps) {
   const { processDefinitionKey: _, ...rest } = (selection?.filter ?? {}) as Record<string, unknown>
-  const statistics = useStatistics(selection ? [definition] : [], rest)
+  const statistics = useStatistics(selection ? [definition] : [], rest, model)
   const activeCounts = activeCountsByElement(statistics.data)
   const active = activeIds ?? [...activeCounts.keys()]
   const many = selection && selection.count > 1

@@ -23,7 +23,7 @@ export function MoveDialog({ selection, model, noun, onClose, onDone }: MoveDial
   const [from, setFrom] = useState<string>()
   const [to, setTo] = useState<string>()
   const { processDefinitionKey: definition = '', ...rest } = selection.filter as { processDefinitionKey?: string }
-  const statistics = useStatistics([definition], rest)
+  const statistics = useStatistics([definition], rest, model)
   const activeCounts = activeCountsByElement(statistics.data)
   const countAt = (id: string) => activeCounts.get(id) ?? 0
   const badges: Badge[] = [...activeCounts].map(([elementId, count]) => ({ elementId, text: String(count) }))

@@ -4,7 +4,7 @@ import { startsOnTasks } from '../api/tasks'
 import { t } from '../lib/i18n'
 
 // navItems lists the main navigation links, their shortcut keys and the operations that make them visible.
-const navItems: { name: string; to: string; key: string; requiresAny: Operation[] }[] = [
+const navItems = (): { name: string; to: string; key: string; requiresAny: Operation[] }[] => [
   { name: t('Dashboard'), to: '/', key: 'h', requiresAny: [] },
   {
     name: t('Processes'),
@@ -46,7 +46,7 @@ export function startPage() {
 
 // visibleNavItems returns the navigation items that the user has permission to use.
 export const visibleNavItems = () =>
-  navItems.filter((a) => (a.to === '/' ? startPage() === '/' : a.requiresAny.some((o) => can(o))))
+  navItems().filter((a) => (a.to === '/' ? startPage() === '/' : a.requiresAny.some((o) => can(o))))
 
 // navItemAt returns the navigation item that a path belongs to.
-export const navItemAt = (path: string) => navItems.find(({ to }) => path === to || path.startsWith(to + '/'))
+export const navItemAt = (path: string) => navItems().find(({ to }) => path === to || path.startsWith(to + '/'))

@@ -14,7 +14,6 @@ import { docsUrl } from './shortcuts'
 import { TenantSwitcher } from './tenant-switcher'
 
 const themes = ['light', 'dark', 'system'] as const
-const themeLabels = { light: t('light'), dark: t('dark'), system: t('system') }
 
 function applyTheme(theme: (typeof themes)[number]) {
   if (theme === 'system') localStorage.removeItem('theme')
@@ -57,6 +56,7 @@ export function UserMenu() {
   const [isChangingPassword, setChangingPassword] = useState(false)
   const notificationsEnabled = useTaskNotificationsEnabled()
   const [isBlocked, setBlocked] = useState(false)
+  const themeLabels = { light: t('light'), dark: t('dark'), system: t('system') }
   const [theme, setTheme] = useState(localStorage.getItem('theme') ?? 'system')
   return (
     <>

@@ -50,11 +50,12 @@ type DateInput = string | number | Date
 
 // dateFormatter returns a function that formats dates in the selected language and time zone.
 export function dateFormatter(options: Intl.DateTimeFormatOptions) {
-  const byZone: Record<string, Intl.DateTimeFormat> = {}
+  const formats: Record<string, Intl.DateTimeFormat> = {}
   return (date: DateInput) => {
     const zone = timeZone.get()
-    byZone[zone] ??= new Intl.DateTimeFormat(locale, { ...options, timeZone: zone })
-    return byZone[zone].format(new Date(date))
+    const key = `${locale} ${zone}`
+    formats[key] ??= new Intl.DateTimeFormat(locale, { ...options, timeZone: zone })
+    return formats[key].format(new Date(date))
   }
 }
 
@@ -76,10 +77,9 @@ export function formatDateTime(date: DateInput, now: DateInput = serverNow()): s
   return `${formatYear(date) === formatYear(now) ? formatDay(date) : formatDate(date)}, ${formatTime(date)}`
 }
 
-const relativeTime = new Intl.RelativeTimeFormat(locale)
-
 // formatAgo formats an age in its largest unit, such as "3 days ago".
 function formatAgo(ms: number) {
+  const relativeTime = new Intl.RelativeTimeFormat(locale)
   const minutes = Math.ceil(ms / 60_000)
   if (minutes < 60) return relativeTime.format(-minutes, 'minute')
   const hours = Math.floor(minutes / 60)

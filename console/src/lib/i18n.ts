@@ -11,11 +11,25 @@ const languageOf = (locale: string) => locale.split('-')[0]
 const isSupported = (language: string) => Object.hasOwn(languageNames, language)
 const preference = createPreference('language', browserLocales.map(languageOf).find(isSupported) ?? 'en', isSupported)
 
-export const language = preference.get()
-// locale formats dates. It is the browser's regional variant of the language, such as en-GB.
-export const locale = browserLocales.find((l) => languageOf(l) === language && /^[\w-]+$/.test(l)) ?? language
+export const preferredLanguage = preference.get()
 
-// setLanguage reloads the page, so modules may translate their constants when they load.
+// localeOf returns the browser's regional variant of a language, such as en-GB.
+const localeOf = (language: string) =>
+  browserLocales.find((l) => languageOf(l) === language && /^[\w-]+$/.test(l)) ?? language
+
+// language and locale are those of the open page.
+export let language = preferredLanguage
+export let locale = localeOf(language)
+
+// setPageTranslated switches the shared components to English on pages without translations, so that no page mixes
+// languages.
+export function setPageTranslated(isTranslated: boolean) {
+  language = isTranslated ? preferredLanguage : 'en'
+  locale = localeOf(language)
+  document.documentElement.lang = language
+}
+
+// setLanguage reloads the page, so modules of translated pages may translate their constants when they load.
 export function setLanguage(next: string) {
   preference.set(next)
   location.reload()
@@ -33,4 +47,4 @@ void i18next.init({
 
 // t translates an English message and fills in its {placeholders}. A value named count selects the plural form.
 export const t = (message: string, values: Record<string, unknown> = {}): string =>
-  i18next.t(message, { count: values.count as number | undefined, replace: values })
+  i18next.t(message, { lng: language, count: values.count as number | undefined, replace: values })

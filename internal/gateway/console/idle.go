@@ -27,7 +27,7 @@ func (c *Console) serveIdleJobs(w http.ResponseWriter, r *http.Request) {
 	if view == nil {
 		return
 	}
-	found, err := view.IdleJobs(r.Context(), time.Now().Add(-idleThreshold).UnixMilli())
+	found, err := view.IdleJobs(r.Context(), c.options.Now()-idleThreshold.Milliseconds())
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return

@@ -75,7 +75,7 @@ func (c *Console) serveSeries(w http.ResponseWriter, r *http.Request) {
 	if view == nil {
 		return
 	}
-	writeJSON(w, c.series.recent(r.Context(), view, time.Now(), int64(count)))
+	writeJSON(w, c.series.recent(r.Context(), view, time.UnixMilli(c.options.Now()), int64(count)))
 }
 
 // serveLongSeries divides the last "hours" hours into slotsPerHour slots. It reads them without the cache.
@@ -110,13 +110,14 @@ func newSeriesResponse(first, length int64) seriesResponse {
 		byProcess: map[projection.Process]*seriesCount{}}
 }
 
-// recent returns the latest count slots filtered by view, loading missing slots within seriesBudget.
+// recent returns the latest count slots filtered by view, loading missing slots within seriesBudget. now is the cluster
+// time.
 func (s *seriesCache) recent(ctx context.Context, view *search.View, now time.Time, count int64) seriesResponse {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	current := now.UnixMilli() / search.SlotMillis
 	first := current - count + 1
-	s.evict(now, current)
+	s.evict(current)
 	a := newSeriesResponse(first, search.SlotMillis)
 	past := max(first, current-unsettledSlots)
 	a.Complete = s.fill(ctx, &s.pace[0], past, current)
@@ -132,15 +133,15 @@ func (s *seriesCache) recent(ctx context.Context, view *search.View, now time.Ti
 }
 
 // evict drops slots that may have changed since they were read, and slots older than maxSlots.
-func (s *seriesCache) evict(now time.Time, current int64) {
-	if s.known == nil {
+func (s *seriesCache) evict(current int64) {
+	if s.known == nil || current < s.latest { // a clock that was set back can add rows to any slot
 		s.known = map[int64][]search.Slot{}
 	}
-	if now.Sub(s.refreshedAt) > coalesceDelay {
+	if current != s.latest || time.Since(s.refreshedAt) > coalesceDelay {
 		for slot := s.latest - unsettledSlots; slot <= s.latest; slot++ {
 			delete(s.known, slot)
 		}
-		s.refreshedAt, s.latest = now, current
+		s.refreshedAt, s.latest = time.Now(), current
 	}
 	for slot := range s.known {
 		if slot <= current-maxSlots {

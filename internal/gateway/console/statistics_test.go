@@ -61,6 +61,12 @@ func TestStatisticsCoverTheMatchesThatTheCallerMayRead(t *testing.T) {
 	expectStatistics(h, "job-backlog", `{}`,
 		search.JobBacklog{Type: "charge", Open: 3, NoRetries: 2, OldestAt: start})
 
+	var hour struct{ Processes []struct{ Started []int64 } }
+	h.send("admin", http.MethodGet, "/console/activity?slots=2", "", "", &hour)
+	if len(hour.Processes) != 1 || slices.Max(hour.Processes[0].Started) != 8 {
+		t.Errorf("got the activity %v at the cluster time, want 8 starts in one slot", hour)
+	}
+
 	pin(48 * 3_600_000)
 	var week struct{ Processes []struct{ Started []int64 } }
 	h.send("admin", http.MethodGet, "/console/activity?hours=168", "", "", &week)
@@ -69,6 +75,20 @@ func TestStatisticsCoverTheMatchesThatTheCallerMayRead(t *testing.T) {
 	}
 	if h.send("outsider", http.MethodGet, "/console/activity?hours=168", "", "", &week); len(week.Processes) != 0 {
 		t.Errorf("a user without permissions got the activity %v", week)
+	}
+}
+
+func TestIdleJobsFollowTheClusterClock(t *testing.T) {
+	h := openProtected(t)
+	h.upload(jobModel)
+	for want, now := range []int64{1_700_000_000_000, 1_700_000_120_000} {
+		h.send("admin", http.MethodPut, "/v2/clock", "application/json", fmt.Sprintf(`{"timestamp":%d}`, now), nil)
+		h.start("p", "")
+		h.post("/jobs/search", `{}`, nil) // waits for the read model
+		var idle []any
+		if h.send("admin", http.MethodGet, "/console/idle-jobs", "", "", &idle); len(idle) != want {
+			t.Errorf("at %d: got %v, want %d job types", now, idle, want)
+		}
 	}
 }
 
@@ -83,7 +103,7 @@ func TestLikeIgnoresCaseOnlyWithThePrefix(t *testing.T) {
 		"/variables":         `{"value":{"$like":"%s\"%s\""}}`,
 		"/process-instances": `{"variables":[{"name":"who","value":{"$like":"%s\"%s\""}}]}`,
 	} {
-		for _, pattern := range []string{"äRGER*", "*ΟΔΌΣ", "ärger?οδόσ"} {
+		for _, pattern := range []string{"äRGER*", "*ΟΔΌΣ", "ärger?οδόσ", "*RGE*Ο*"} {
 			for want, prefix := range []string{"", "(?i)"} {
 				var found struct{ Items []any }
 				h.post(path+"/search", `{"filter":`+fmt.Sprintf(filter, prefix, pattern)+`}`, &found)

@@ -28,6 +28,7 @@ type requestInfo struct {
 	principal identity.Principal
 	claims    identity.Claims // token claims, if any
 	tenant    string          // value of tenantHeader; empty means all of the caller's tenants
+	rawQuery  string
 }
 
 // requestKey is the context key of requestInfo.
@@ -62,7 +63,7 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 			return
 		}
 		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), requestKey{},
-			requestInfo{op.ID, principal, claims, r.Header.Get(tenantHeader)})))
+			requestInfo{op.ID, principal, claims, r.Header.Get(tenantHeader), r.URL.RawQuery})))
 	})
 }
 

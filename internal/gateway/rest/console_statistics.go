@@ -64,44 +64,48 @@ func (a *API) mountConsoleQuery(
 	})
 }
 
-func (a *API) computeStatistics(ctx context.Context, request consoleQuery) (_ []byte, err error) {
-	view, name, body := request.view, request.name, request.body
-	switch name {
+func (a *API) computeStatistics(ctx context.Context, request consoleQuery) ([]byte, error) {
+	statistics, tasks, body := request.view.Statistics(), search.TaskList{View: request.view}, request.body
+	switch request.name {
 	case "/incident-groups":
 		var q contract.IncidentSearchQuery
-		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(view.Statistics().IncidentGroups(ctx, search.FromRequest(&q)))
-		}
+		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.IncidentGroups)
 	case "/element-durations":
 		var q contract.ProcessInstanceSearchQuery
-		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(view.Statistics().ElementDurations(ctx, search.FromRequest(&q)))
-		}
+		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.ElementDurations)
+	case "/multi-instance-bodies":
+		var q contract.ProcessInstanceSearchQuery
+		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.MultiInstanceBodies)
+	case "/instances-by-process":
+		var q contract.ProcessInstanceSearchQuery
+		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.InstancesByProcess)
 	case "/job-backlog":
 		var q contract.JobSearchQuery
-		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(view.Statistics().JobBacklogs(ctx, search.FromRequest(&q)))
+		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.JobBacklogs)
+	case "/assignee-workload", "/group-workload":
+		workload := tasks.WorkloadByAssignee
+		if request.name == "/group-workload" {
+			workload = tasks.WorkloadByGroup
 		}
-	case "/assignee-workload":
 		var q contract.UserTaskSearchQuery
-		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(search.TaskList{View: view}.WorkloadByAssignee(ctx, search.FromRequest(&q), a.cluster.Now()))
-		}
-	case "/group-workload":
-		var q contract.UserTaskSearchQuery
-		if err = contract.Decode(body, &q); err == nil {
-			return marshalRows(search.TaskList{View: view}.WorkloadByGroup(ctx, search.FromRequest(&q), a.cluster.Now()))
-		}
-	default:
-		return nil, problemf(http.StatusNotFound, TitleNotFound,
-			"expected /incident-groups, /element-durations, /job-backlog, /assignee-workload or /group-workload, found %q",
-			name)
+		return runAggregate(ctx, &q, contract.Decode(body, &q),
+			func(ctx context.Context, q search.Query) ([]search.Workload, error) {
+				return workload(ctx, q, a.cluster.Now())
+			})
 	}
-	return nil, problemf(http.StatusBadRequest, TitleBadRequest, "%v", err)
+	return nil, problemf(http.StatusNotFound, TitleNotFound, "expected a name such as /incident-groups, found %q",
+		request.name)
 }
 
-// marshalRows encodes rows as a JSON array, even if they are nil.
-func marshalRows[T any](rows []T, err error) ([]byte, error) {
+// runAggregate returns the rows of an aggregate as a JSON array, or a problem if the request could not be decoded.
+func runAggregate[T any](
+	ctx context.Context, request contract.SearchRequest, decodeErr error,
+	aggregate func(context.Context, search.Query) ([]T, error),
+) ([]byte, error) {
+	if decodeErr != nil {
+		return nil, problemf(http.StatusBadRequest, TitleBadRequest, "%v", decodeErr)
+	}
+	rows, err := aggregate(ctx, search.FromRequest(request))
 	if err != nil {
 		return nil, err
 	}

@@ -153,7 +153,7 @@ func (ih identityHandlers) registerTenants(h *contract.Handlers) {
 		ctx context.Context, in *contract.SearchTenantsInput,
 	) (*contract.TenantSearchQueryResult, error) {
 		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Containers(identity.TypeTenant), idOf,
-			containerFields("tenantId"), &in.Body, toTenant)
+			containerFields("tenantId"), withLikeParameter(ctx, &in.Body, "tenantId", "name"), toTenant)
 		return &contract.TenantSearchQueryResult{Page: page, Items: items}, err
 	}
 }

@@ -99,6 +99,7 @@ func searchMemberIDs[T any](
 		members = a.cluster.Directory().Members(identity.Ref{Type: containerType, ID: id}, member)
 	}
 	name := func(r identity.Ref) string { return r.ID }
+	r = withLikeParameter(ctx, r, field)
 	return searchInMemory(slices.Values(members), name, search.ListFields[identity.Ref]{field: name}, r, convert)
 }
 

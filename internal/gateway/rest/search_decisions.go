@@ -17,8 +17,8 @@ func (qh queryHandlers) registerDecisions(h *contract.Handlers) {
 	h.SearchDecisionDefinitions = func(
 		ctx context.Context, in *contract.SearchDecisionDefinitionsInput,
 	) (*contract.DecisionDefinitionSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionDefinitions,
-			toDecisionDefinition)
+		q := search.FromRequest(withLikeParameter(ctx, &in.Body, "decisionDefinitionId", "name"))
+		page, items, err := runSearch(ctx, qh.api, q, qh.api.view(ctx).DecisionDefinitions, toDecisionDefinition)
 		return &contract.DecisionDefinitionSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetDecisionDefinition = func(

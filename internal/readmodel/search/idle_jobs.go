@@ -21,17 +21,20 @@ const maxIdleTypes = 100
 
 // selectIdleTypes selects the job types with waiting jobs and no completion or failure since a given time. It skips a
 // type if a worker holds one of its oldest jobs, which may just be slow. A skip scan of the index of waiting jobs makes
-// the cost independent of the number of jobs.
+// the cost independent of the number of jobs. Updated jobs are not in that index, so they are looked for among the
+// oldest unfinished jobs.
 var selectIdleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
 	SELECT (SELECT type FROM job WHERE state = %d ORDER BY type LIMIT 1)
 	UNION ALL SELECT (SELECT type FROM job WHERE state = %[1]d AND type > waiting.type ORDER BY type LIMIT 1)
-		FROM waiting WHERE waiting.type IS NOT NULL)
-	SELECT t.value FROM waiting CROSS JOIN text t ON t.id = waiting.type
+		FROM waiting WHERE waiting.type IS NOT NULL),
+	oldest AS (SELECT type, worker FROM job WHERE ended_at IS NULL LIMIT %[3]d)
+	SELECT t.value FROM (SELECT type FROM waiting UNION SELECT type FROM oldest WHERE worker IS NULL) waiting
+	CROSS JOIN text t ON t.id = waiting.type
 	WHERE t.value NOT IN (SELECT type FROM job_metric
 		WHERE span = 1 AND slice >= ? AND (completed_at >= ? OR failed_at >= ?))
 	AND NOT EXISTS (SELECT 1
 		FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100)
-		WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdleTypes)
+		WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdleTypes, MaxTotal)
 
 // IdleJobs returns the job types with jobs created before a time in Unix milliseconds and no worker activity since
 // then. The types with the most waiting jobs come first.
@@ -51,7 +54,8 @@ func (v *View) IdleJobs(ctx context.Context, before int64) (idle []Idle, err err
 			Page: Page{Limit: 1},
 			Conditions: []Condition{
 				{Field: "type", Op: Eq, Values: []any{t}},
-				{Field: "state", Op: Eq, Values: []any{"CREATED"}},
+				{Field: "state", Op: In, Values: []any{"CREATED", "PRIORITY_UPDATED", "RETRIES_UPDATED"}},
+				{Field: "endTime", Op: Exists, Values: []any{false}},
 				{Field: "creationTime", Op: Lt, Values: []any{before}},
 				{Field: "worker", Op: Exists, Values: []any{false}},
 			},

@@ -38,6 +38,8 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 	jobs("slow", "order", "CREATED", "worker-1", now-20*minute, 1)
 	jobs("slow", "order", "CREATED", "", now-20*minute, 8)
 	jobs("busy", "order", "CREATED", "", now-20*minute, 7)
+	jobs("urgent", "order", "PRIORITY_UPDATED", "", now-20*minute, 1)
+	jobs("pack", "order", "PRIORITY_UPDATED", "", now-20*minute, 1)
 	records = append(records, &record.Metrics{
 		Key:  1,
 		At:   now,
@@ -55,7 +57,8 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 		}
 		return found
 	}
-	if got, want := idle(all), []string{"3 pack from job 4 on", "2 pay from job 1 on"}; !slices.Equal(got, want) {
+	want := []string{"4 pack from job 4 on", "2 pay from job 1 on", "1 urgent from job 38 on"}
+	if got := idle(all); !slices.Equal(got, want) {
 		t.Errorf("found %q, want %q", got, want)
 	}
 	other := Access{
@@ -70,7 +73,7 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 	steps := explain(t, all, statement{selectIdleTypes, []any{0, 0, 0}})
 	if slices.ContainsFunc(steps, func(step string) bool {
 		return strings.Contains(step, " job ") && !strings.Contains(step, "COVERING INDEX") &&
-			!strings.Contains(step, "INDEX job_created (type=?)")
+			!strings.Contains(step, "INDEX job_created (type=?)") && !strings.Contains(step, "INDEX job_ended")
 	}) {
 		t.Errorf("the types are not found by an index only:\n%s", strings.Join(steps, "\n"))
 	}

@@ -50,6 +50,13 @@ func BenchmarkMillionConsole(b *testing.B) {
 			rows, err := TaskList{View: v}.WorkloadByGroup(b.Context(), query(nil, created), millionStart)
 			return int64(len(rows)), err
 		}},
+		{"suspended instances", allRows(v.Statistics().InstancesByProcess, query(nil, where("state", Eq, "SUSPENDED")))},
+		{"multi-instance bodies", allRows(v.Statistics().MultiInstanceBodies,
+			query(nil, where("processDefinitionId", Eq, "process-0")))},
+		{"jobs without a worker", func() (int64, error) {
+			idle, err := v.IdleJobs(b.Context(), time.Now().UnixMilli())
+			return int64(len(idle)), err
+		}},
 		{"job backlog", allRows(v.Statistics().JobBacklogs, Query{})},
 		{"decision instances", firstPage(v.DecisionInstances, query(newest("evaluationDate")))},
 		{"batch items", firstPage(v.BatchItems, query(nil, where("batchOperationKey", Eq, int64(firstKey))))},

@@ -97,7 +97,7 @@ func MatchPattern(expr, pattern string) (condition string, args []any) {
 	byGlob, byFunction := expr+" GLOB ?", likeFunction+"("+expr+",?)"
 	switch prefix, isComplete := globPrefix(pattern); {
 	case strings.HasPrefix(pattern, IgnoreCasePrefix):
-		return byFunction, []any{pattern}
+		return expr + " LIKE ? AND " + byFunction, []any{likePrefilter(pattern), pattern}
 	case isComplete:
 		return byGlob, []any{prefix}
 	case prefix == "*":

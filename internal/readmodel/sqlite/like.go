@@ -35,6 +35,24 @@ const IgnoreCasePrefix = "(?i)"
 // foldCase maps all case variants of a letter to one. Lower case alone would keep the two Greek sigmas apart.
 func foldCase(r rune) rune { return unicode.ToLower(unicode.ToUpper(r)) }
 
+// likePrefilter returns a pattern for SQLite's LIKE that accepts every match of a $like pattern that ignores case.
+// LIKE rejects other rows faster than a call into Go. The pattern is one short segment, so LIKE takes linear time.
+func likePrefilter(pattern string) string {
+	const maxLength = 16
+	segment, _, _ := cutAtStar(strings.TrimLeft(strings.TrimPrefix(pattern, IgnoreCasePrefix), "*"))
+	var prefilter []byte
+	for segment != "" && len(prefilter) < maxLength {
+		var r rune
+		r, segment = nextRune(segment)
+		// LIKE ignores the case of ASCII letters only, and i, k and s have variants outside ASCII.
+		if r < ' ' || r > '~' || strings.ContainsRune("%iks", unicode.ToLower(r)) {
+			r = '_'
+		}
+		prefilter = append(prefilter, byte(r))
+	}
+	return "%" + string(prefilter) + "%"
+}
+
 // Like reports whether text matches a $like pattern, in which * matches any characters, ? matches one character, and a
 // backslash escapes. It matches each segment between two * at its earliest position, so it reads the text once.
 func Like(text, pattern string) bool {

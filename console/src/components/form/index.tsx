@@ -24,7 +24,8 @@ interface FormProps {
 }
 
 // fixedLabels translates, through tasks.css, the labels that form-js does not pass to its translate service.
-const fixedLabels = { '--select-label': `"${t('Select')}"`, '--browse-label': `"${t('Browse')}"` } as CSSProperties
+const fixedLabels = () =>
+  ({ '--select-label': `"${t('Select')}"`, '--browse-label': `"${t('Browse')}"` }) as CSSProperties
 
 // Form displays a deployed form. Edited fields are saved in this browser until the form is submitted.
 export function Form({ ref, draftId, schema, variables, loadVariables, readOnly, onDraftSaved }: FormProps) {
@@ -71,7 +72,7 @@ export function Form({ ref, draftId, schema, variables, loadVariables, readOnly,
   return (
     <>
       {failure && <p className="error-message">{t('The form cannot be shown: {failure}', { failure })}</p>}
-      <div className="task-form" ref={container} style={fixedLabels} />
+      <div className="task-form" ref={container} style={fixedLabels()} />
       {droppedLists.length > 0 && (
         <p role="alert">
           {t('Your edits to {names} were discarded because the list changed on the server.', {

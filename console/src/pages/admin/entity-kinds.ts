@@ -1,8 +1,7 @@
 import { callApi, type Operation } from '../../api/client'
-import { containsText } from '../../api/filter-conditions'
+import { containsText, likeQuery } from '../../api/filter-conditions'
 import type { Suggest } from '../../api/filter-model'
 import type { ContainerType, IdentityType } from '../../api/identity'
-import { fetchAll } from '../../api/list'
 import { can } from '../../api/server-info'
 import { capitalize, formatEnum } from '../../lib/format'
 
@@ -100,14 +99,12 @@ export function membershipOperations(containerType: ContainerType, memberType: I
   }
 }
 
-// textFilter matches a part of the ID, name or email address. The API has no such filter for tenants.
-export const textFilter = (kind: EntityKind, text: string) => ({
-  $or: [kind.id, 'name', ...(kind.type === 'USER' ? ['email'] : [])].map((field) => ({ [field]: containsText(text) })),
-})
-
-// filterTenants replaces textFilter for a complete list of tenants.
-export const filterTenants = (tenants: Entity[], text: string) =>
-  tenants.filter((t) => `${t.tenantId}\n${t.name}`.toLowerCase().includes(text.toLowerCase()))
+// textSearch returns the parts of a request that match a part of the ID, name or email address.
+export function textSearch(type: IdentityType, text = '') {
+  if (!text || type === 'TENANT') return { query: likeQuery(text) }
+  const fields = [idFields[type], 'name', ...(type === 'USER' ? ['email'] : [])]
+  return { filter: { $or: fields.map((field) => ({ [field]: containsText(text) })) } }
+}
 
 // suggestEntities offers the IDs of the matching entities of a type.
 export const suggestEntities =
@@ -115,16 +112,7 @@ export const suggestEntities =
   async (text, signal) => {
     const kind = readableKind(type)
     if (!kind) return { items: [], page: { totalItems: 0 } }
-    const limit = 20
-    const toSuggestion = (e: Entity) => ({ value: e[kind.id]!, label: e.name })
-    if (type === 'TENANT') {
-      const matches = filterTenants(await fetchAll(kind.search, {}, signal), text)
-      return { items: matches.slice(0, limit).map(toSuggestion), page: { totalItems: matches.length } }
-    }
-    const { items, page } = await callApi(
-      kind.search,
-      { body: { filter: textFilter(kind, text), page: { limit } } },
-      signal,
-    )
-    return { items: items.map(toSuggestion), page }
+    const { query, filter } = textSearch(kind.type, text)
+    const { items, page } = await callApi(kind.search, { query, body: { filter, page: { limit: 20 } } }, signal)
+    return { items: items.map((e: Entity) => ({ value: e[kind.id]!, label: e.name })), page }
   }

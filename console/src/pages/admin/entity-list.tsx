@@ -1,13 +1,13 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { type FilterModel, only } from '../../api/filter-model'
-import { completeList, type List, useAll, useList } from '../../api/list'
+import { type List, useList } from '../../api/list'
 import { can } from '../../api/server-info'
 import { useFilter } from '../../api/use-filter'
 import { DataList } from '../../components/data-list'
 import { FilterBox } from '../../components/filter-box'
 import { EntityDialog } from './entity-dialog'
-import { type Entity, type EntityKind, entityHref, filterTenants, textFilter } from './entity-kinds'
+import { type Entity, type EntityKind, entityHref, textSearch } from './entity-kinds'
 import { AdminSection } from './layout'
 
 const model: FilterModel<{ text?: string }> = {
@@ -16,24 +16,15 @@ const model: FilterModel<{ text?: string }> = {
   hint: 'Part of a name or ID',
 }
 
-// useEntities searches on the server. Only a text search for tenants reads all entries and filters them here.
-function useEntities(kind: EntityKind, text = '', filterError?: string): List<Entity> {
-  const isLocal = kind.type === 'TENANT' && !!text
-  const list = useList(kind.search, {
-    filter: text ? textFilter(kind, text) : undefined,
-    filterError,
-    sort: [{ field: kind.id, order: 'ASC' }],
-    enabled: !isLocal,
-  })
-  const all = useAll(kind.search, { sort: [list.sort!] }, isLocal)
-  return isLocal ? { ...list, ...completeList(all, all.data && filterTenants(all.data, text)), id: list.id } : list
-}
-
 // EntityList lists users, groups, roles, tenants or mapping rules.
 export function EntityList({ kind }: { kind: EntityKind }) {
   const [isCreating, setCreating] = useState(false)
   const state = useFilter(model)
-  const list = useEntities(kind, state.filter?.text, state.error)
+  const list: List<Entity> = useList(kind.search, {
+    ...textSearch(kind.type, state.filter?.text),
+    filterError: state.error,
+    sort: [{ field: kind.id, order: 'ASC' }],
+  })
   const href = (e: Entity) => entityHref(kind.type, e[kind.id]!)!
   return (
     <AdminSection

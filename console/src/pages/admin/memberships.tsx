@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
+import { likeQuery } from '../../api/filter-conditions'
 import {
   type ContainerType,
   fetchMemberships,
@@ -13,6 +14,7 @@ import { can } from '../../api/server-info'
 import { Combobox } from '../../components/combobox'
 import { confirmAction } from '../../components/confirm'
 import { DataList } from '../../components/data-list'
+import { SearchInput, useSearchText } from '../../components/search-input'
 import { capitalize, formatEnum } from '../../lib/format'
 import {
   callEntityApi,
@@ -22,13 +24,17 @@ import {
   membershipOperations,
   memberTypes,
   suggestEntities,
+  textSearch,
 } from './entity-kinds'
 import { OptionalLink } from './layout'
 
 // Members lists and edits the members of a group, role or tenant.
 export const Members = ({ type, id }: { type: ContainerType; id: string }) => (
   <>
-    <h2>Members</h2>
+    <div className="flex-row members-title">
+      <h2 className="grow">Members</h2>
+      <SearchInput label="Find a member" param="member" />
+    </div>
     <div className="members">
       {memberTypes[type].map((member) => (
         <MembersOfType key={member} type={type} id={id} member={member} />
@@ -39,7 +45,11 @@ export const Members = ({ type, id }: { type: ContainerType; id: string }) => (
 
 function MembersOfType({ type, id, member }: { type: ContainerType; id: string; member: IdentityType }) {
   const path = { [idFields[type]]: id } as { groupId: string }
-  const list = useList(membershipOperations(type, member).search, { path, sortParam: 'memberSort' })
+  const text = useSearchText('member')
+  // Only the member searches of roles and mapping rules have a filter.
+  const search: object =
+    member === 'ROLE' || member === 'MAPPING_RULE' ? textSearch(member, text) : { query: likeQuery(text) }
+  const list = useList(membershipOperations(type, member).search, { ...search, path, sortParam: 'memberSort' })
   const items = list.items.map((e: Entity) => ({ id: e[idFields[member]]! }))
   return <MembershipCard container={type} member={member} listed={member} pageId={id} list={{ ...list, items }} />
 }

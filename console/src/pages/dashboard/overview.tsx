@@ -25,6 +25,7 @@ import {
   formatFullDate,
   formatRoughDuration,
   formatTime,
+  formatTotal,
   plural,
 } from '../../lib/format'
 import { ProcessTimelines } from './process-timelines'
@@ -54,6 +55,7 @@ export function Overview() {
             <h1>{incidents ? plural(incidents, 'open incident') : isLoaded ? 'No open incidents' : 'Dashboard'}</h1>
             <p>
               {running.data && can('searchProcessInstances') && plural(running.data().active, 'active instance')}
+              {!!running.data?.().suspended && `, ${formatCount(running.data().suspended)} suspended`}
               {isLoaded && idle.length > 0 && '. Some jobs have no worker.'}
             </p>
           </div>
@@ -109,10 +111,11 @@ export function Overview() {
 
 // RecentInstances lists the most recently started instances.
 function RecentInstances() {
-  const { data } = useApi('searchProcessInstances', {
+  const query = useApi('searchProcessInstances', {
     body: { sort: [{ field: 'startDate', order: 'DESC' }], page: { limit: 6 } },
   })
-  if (!data?.items.length) return null
+  const { data } = query
+  if (!data?.items.length) return <QueryStatus query={query} subject="recent instances" compact />
   return (
     <div className="recent-instances">
       <h2>
@@ -232,21 +235,15 @@ function OpenUserTasks() {
   const total = data?.page.totalItems ?? 0
   return (
     <section className="summary-list">
-      <h2>
-        Open user tasks{' '}
-        {total > 0 && (
-          <Link href="/tasks">
-            all {formatCount(total)}
-            {data?.page.hasMoreTotalItems && '+'}
-          </Link>
-        )}
-      </h2>
+      <h2>Open user tasks {total > 0 && <Link href="/tasks?view=open">all {formatTotal(data!.page)}</Link>}</h2>
       <ul>
         {data?.items.map((t) => (
           <li key={t.userTaskKey}>
             <Link href={`/tasks/${t.userTaskKey}`} className="truncate">
               {t.name || t.elementId}
-              <small className="truncate">{t.processName || t.processDefinitionId}</small>
+              <small className="truncate">
+                {[t.businessId, t.processName || t.processDefinitionId].filter(Boolean).join(' · ')}
+              </small>
             </Link>
             {t.dueDate && (
               <time className={Date.parse(t.dueDate) < serverNow() ? 'error' : ''} title={formatFullDate(t.dueDate)}>

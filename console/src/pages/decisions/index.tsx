@@ -1,11 +1,13 @@
 import { useLocation } from 'wouter'
 import { useDecisionLogic } from '../../api/decisions'
-import { completeList, useAll } from '../../api/list'
+import { likeQuery } from '../../api/filter-conditions'
+import { useAll, useList } from '../../api/list'
 import { can } from '../../api/server-info'
 import { showsMultipleTenants, tenantQuery } from '../../api/tenant'
 import { DataList } from '../../components/data-list'
 import { pickFilesToDeploy } from '../../components/deploy-dialog'
 import { QueryStatus } from '../../components/query-status'
+import { SearchInput, useSearchText } from '../../components/search-input'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { usePageTitle } from '../../lib/page-title'
 import { useUrlState } from '../../lib/url-state'
@@ -16,20 +18,23 @@ import './decisions.css'
 
 // Decisions lists the deployed decisions, with the rules and instances of the selected decision.
 export default function Decisions() {
-  const [params, updateUrl] = useUrlState()
+  const [params] = useUrlState()
   const [, navigate] = useLocation()
-  // The API cannot search decisions by a part of their name, so all of them are loaded.
-  const definitions = useAll('searchDecisionDefinitions', {
+  const text = useSearchText('name')
+  const definitions = useList('searchDecisionDefinitions', {
     filter: { isLatestVersion: true },
+    query: likeQuery(text),
     sort: [{ field: 'name', order: 'ASC' }],
+    sortParam: 'decisionSort',
   })
-  const [id, tenant, text] = ['decision', 'tenant', 'name'].map((name) => params.get(name) ?? '')
-  const matching = definitions.data?.filter((d) =>
-    `${d.name} ${d.decisionDefinitionId}`.toLowerCase().includes(text.toLowerCase()),
+  // The decision in the URL may not be among the loaded rows.
+  const [id, tenantId] = ['decision', 'tenant'].map((name) => params.get(name) || undefined)
+  const requested = useAll(
+    'searchDecisionDefinitions',
+    { filter: { isLatestVersion: true, decisionDefinitionId: id, tenantId } },
+    !!id,
   )
-  const selected = id
-    ? definitions.data?.find((d) => d.decisionDefinitionId === id && (!tenant || d.tenantId === tenant))
-    : matching?.[0]
+  const selected = id ? requested.data?.[0] : definitions.items.at(0)
   const logicQuery = useDecisionLogic(selected?.decisionDefinitionKey, selected?.decisionDefinitionId)
   const logic = logicQuery.data
   const urlOf = (id: string, tenant: string) =>
@@ -47,7 +52,7 @@ export default function Decisions() {
             </button>
           )}
         </div>
-        {definitions.data?.length === 0 && !definitions.error ? (
+        {definitions.data?.totalItems === 0 && !text && !definitions.error ? (
           <p className="card empty">
             <b>No decision is deployed.</b>
             {can('createDeployment') && 'Drop a DMN file here to deploy and evaluate it.'}
@@ -59,25 +64,16 @@ export default function Decisions() {
               noun="decision"
               className="master"
               hideHeader
-              list={completeList(definitions, matching)}
+              list={definitions}
               rowKey={(d) => d.decisionDefinitionKey}
-              toolbar={
-                <input
-                  className="input"
-                  aria-label="Find a decision"
-                  placeholder="Find a decision"
-                  maxLength={200}
-                  value={text}
-                  onInput={(e) => updateUrl({ name: e.currentTarget.value || undefined })}
-                />
-              }
+              toolbar={<SearchInput label="Find a decision" param="name" />}
               columns={[
                 {
                   header: 'Decision',
                   cell: (d) => (
                     <button
                       className="entry"
-                      aria-pressed={d === selected}
+                      aria-pressed={d.decisionDefinitionKey === selected?.decisionDefinitionKey}
                       onClick={() => navigate(urlOf(d.decisionDefinitionId, d.tenantId), { replace: true })}
                     >
                       <b className="truncate">{d.name || d.decisionDefinitionId}</b>
@@ -91,10 +87,8 @@ export default function Decisions() {
                 },
               ]}
             />
-            {id && definitions.data && !selected && (
-              <p className="empty">
-                <b>Decision {id} not found.</b>
-              </p>
+            {id && !selected && (
+              <QueryStatus query={requested} subject="the decision" empty={<b>Decision {id} not found.</b>} />
             )}
             {selected && (
               <div className="decision">

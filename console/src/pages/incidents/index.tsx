@@ -4,7 +4,7 @@ import { compileTerms } from '../../api/filter-model'
 import { causeTerms, causeUrl, describeCause, incidentFilterModel } from '../../api/incident-filter'
 import type { Incident } from '../../api/incidents'
 import { elementInstanceUrl, useInstancesOf } from '../../api/instances'
-import { completeList, useList } from '../../api/list'
+import { completeList, useList, useSortedList } from '../../api/list'
 import { useFilter } from '../../api/use-filter'
 import { StateLabel, Timestamp } from '../../components/cells'
 import { DataList } from '../../components/data-list'
@@ -12,11 +12,19 @@ import { FilterBox } from '../../components/filter-box'
 import { canRetryAll, confirmRetryAll, confirmRetryIncidents } from '../../components/retry'
 import { SavedFilters } from '../../components/saved-filters'
 import { keyCondition, useSelection } from '../../components/selection'
+import { SortSelect } from '../../components/sort-select'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { termValues, withoutKinds } from '../../lib/filter-terms'
 import { formatCount, formatEnum, formatRoughDuration, formatTotal } from '../../lib/format'
 import { useNow } from '../../lib/use-now'
 import './incidents.css'
+
+const causeOrders = {
+  '-incidents': 'Most incidents',
+  '-since': 'Newest first',
+  since: 'Oldest first',
+  process: 'Process',
+}
 
 // Incidents lists incidents next to their causes. Without a state condition, it shows the open ones.
 export default function Incidents() {
@@ -37,6 +45,11 @@ export default function Incidents() {
   const groups = useConsoleStatistics(
     'incident-groups',
     filter && isCauseSelected ? compileTerms(incidentFilterModel, otherTerms).filter : filter,
+  )
+  const causes = useSortedList(
+    completeList(groups, groups.data),
+    { incidents: (g) => g.incidents, since: (g) => g.oldestAt, process: (g) => g.processName || g.processDefinitionId },
+    'causeSort',
   )
   const current = groups.data?.find((g) => causeTerms(g).every((t) => termValues(terms, t.kind).includes(t.value)))
   const groupOf = (i: Incident) =>
@@ -69,7 +82,8 @@ export default function Incidents() {
             noun="cause"
             className="master"
             hideHeader
-            list={{ ...completeList(groups, groups.data), filterError: state.error }}
+            list={{ ...causes, filterError: state.error }}
+            actions={<SortSelect list={causes} orders={causeOrders} />}
             rowKey={causeUrl}
             empty={false}
             columns={[

@@ -104,7 +104,11 @@ export default function Processes() {
               className: 'num',
               cell: (p) => (running.data ? formatCount(countsOf(p)!.active) : '?'),
             },
-            { header: 'Incidents', className: 'num', cell: (p) => <FailureCount count={countsOf(p)?.withIncident} /> },
+            {
+              header: 'With an incident',
+              className: 'num',
+              cell: (p) => <FailureCount count={countsOf(p)?.withIncident} />,
+            },
             {
               header: periodLabels[period.get()],
               className: 'spark',

@@ -83,16 +83,17 @@ export default function Process({ params }: { params: { id: string } }) {
     { body: { filter: { ...definitionFilter, state: { $in: ['COMPLETED', 'TERMINATED'] } }, ...countOnly } },
     { enabled: !!key },
   ).data?.page
-  const suspended = useApi(
-    'searchProcessInstances',
-    { body: { filter: { ...definitionFilter, state: 'SUSPENDED' }, ...countOnly } },
-    { enabled: !!key },
-  ).data?.page
+  const suspended = useConsoleStatistics(
+    'instances-by-process',
+    key ? { ...definitionFilter, state: 'SUSPENDED' } : undefined,
+  ).data
+  const suspendedCount = sum(suspended?.map((row) => row.instances) ?? [])
+  const unfinishedCount = incidentCount + sum(running?.map((v) => v.activeInstancesWithoutIncidentCount) ?? [])
   const all = useApi('searchProcessInstances', { body: { filter: definitionFilter, ...countOnly } }, { enabled: !!key })
     .data?.page
   const { elementId: _, elementInstanceState: __, ...rest } = instanceFields
   const counted = showsAllVersions ? matching.map((d) => d.processDefinitionKey) : key ? [key] : []
-  const statisticsQuery = useStatistics(error ? [] : counted, rest)
+  const statisticsQuery = useStatistics(error ? [] : counted, rest, model)
   const durationsQuery = useConsoleStatistics(
     'element-durations',
     show === 'time' && key && !error ? filter : undefined,
@@ -196,26 +197,12 @@ export default function Process({ params }: { params: { id: string } }) {
             {definition?.state === 'DRAINING' && (
               <span className="pill wait">Draining: deleted when its last instance ends</span>
             )}
-            {running && (
-              <span className="state run">
-                <i />
-                {formatCount(incidentCount + sum(running.map((v) => v.activeInstancesWithoutIncidentCount)))} active
-              </span>
+            {running && suspended && (
+              <StateLabel status={['run', `${formatCount(Math.max(0, unfinishedCount - suspendedCount))} active`]} />
             )}
-            {!!suspended?.totalItems && <StateLabel status={['wait', `${formatTotal(suspended)} of them suspended`]} />}
-            {incidentCount > 0 && (
-              <span className="state error">
-                <i />
-                {formatCount(incidentCount)} with an incident
-              </span>
-            )}
-            {!!ended?.totalItems && (
-              <span className="state done">
-                <i />
-                {formatCount(ended.totalItems)}
-                {ended.hasMoreTotalItems && '+'} finished
-              </span>
-            )}
+            {suspendedCount > 0 && <StateLabel status={['wait', `${formatCount(suspendedCount)} suspended`]} />}
+            {incidentCount > 0 && <StateLabel status={['error', `${formatCount(incidentCount)} with an incident`]} />}
+            {!!ended?.totalItems && <StateLabel status={['done', `${formatTotal(ended)} finished`]} />}
           </div>
           <span className="grow" />
           {definition && !showsAllVersions && !deleted && can('deleteResource') && (

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { isKnownAssignee, suggestAssignees } from '../../api/task-assignees'
 import { Combobox } from '../../components/combobox'
 import { t } from '../../lib/i18n'
-import { FormDialog } from './form-dialog'
+import { TaskDialog } from './task-dialog'
 
 interface AssignDialogProps {
   action: string
@@ -23,7 +23,7 @@ export function AssignDialog({ action, onAssign, onClose }: AssignDialogProps) {
     await onAssign(name)
   }
   return (
-    <FormDialog title={t('Select an assignee')} action={action} onSubmit={submit} onClose={onClose}>
+    <TaskDialog title={t('Select an assignee')} action={action} onSubmit={submit} onClose={onClose}>
       <Combobox label={t('Assignee')} name="assignee" suggest={suggestAssignees} onChange={() => setUnknownName('')} />
       {unknownName && (
         <label className="flex-row">
@@ -31,6 +31,6 @@ export function AssignDialog({ action, onAssign, onClose }: AssignDialogProps) {
           {t('Use "{name}" anyway', { name: unknownName })}
         </label>
       )}
-    </FormDialog>
+    </TaskDialog>
   )
 }

@@ -7,8 +7,8 @@ import { parseJson, toJson } from '../../lib/json'
 import { parseLocalTime, timeZone, toLocalTime } from '../../lib/time-zone'
 import { notify } from '../../lib/toasts'
 import { type Attribute, attributeLabels, attributes, formatAttribute } from './attributes'
-import { FormDialog } from './form-dialog'
 import { NameList, readNames } from './name-list'
+import { TaskDialog } from './task-dialog'
 
 const dateAttributes = ['dueDate', 'followUpDate'] as const
 const toDateInput = (date: string | null) => (date ? toLocalTime(Date.parse(date)) : '')
@@ -67,7 +67,7 @@ export function EditDialog({ task, onClose }: { task: Task; onClose: () => void 
       throw failure
     })
   return (
-    <FormDialog title={t('Edit task')} action={t('Save')} onSubmit={submit} onClose={onClose}>
+    <TaskDialog title={t('Edit task')} action={t('Save')} onSubmit={submit} onClose={onClose}>
       <NameList
         label={attributeLabels.candidateGroups}
         name="candidateGroups"
@@ -108,6 +108,6 @@ export function EditDialog({ task, onClose }: { task: Task; onClose: () => void 
           defaultValue={shown.priority}
         />
       </label>
-    </FormDialog>
+    </TaskDialog>
   )
 }

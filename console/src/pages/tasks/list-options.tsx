@@ -2,13 +2,12 @@ import { useState } from 'react'
 import { callApi } from '../../api/client'
 import { containsText } from '../../api/filter-conditions'
 import type { Suggest } from '../../api/filter-model'
-import type { Sort } from '../../api/list'
 import type { TaskView } from '../../api/task-filter'
 import type { Task } from '../../api/tasks'
 import { t } from '../../lib/i18n'
 import { useUrlState } from '../../lib/url-state'
-import { FormDialog } from './form-dialog'
 import { NameList, readNames } from './name-list'
+import { TaskDialog } from './task-dialog'
 
 const jobOrders = { creationTime: t('Oldest first'), '-creationTime': t('Newest first') }
 const taskOrders = {
@@ -21,29 +20,9 @@ const taskOrders = {
   businessId: t('Business ID'),
 }
 
-// SortSelect sorts the list, which has no column headers.
-export function SortSelect({ view, sort }: { view: TaskView; sort?: Sort }) {
-  const [, updateUrl] = useUrlState()
-  const current = (sort?.order === 'DESC' ? '-' : '') + sort?.field
-  const orders =
-    view === 'jobs' ? jobOrders : { ...(view === 'completed' && { '-completionDate': t('Completed') }), ...taskOrders }
-  return (
-    <select
-      className="input sort"
-      aria-label={t('Sort by')}
-      title={t('Sort by')}
-      value={current}
-      onChange={(e) => updateUrl({ sort: e.currentTarget.value })}
-    >
-      {!(current in orders) && <option value={current}>{t('As in the table')}</option>}
-      {Object.entries(orders).map(([value, label]) => (
-        <option key={value} value={value}>
-          {label}
-        </option>
-      ))}
-    </select>
-  )
-}
+// ordersOf returns the orders that the list of a view offers.
+export const ordersOf = (view: TaskView) =>
+  view === 'jobs' ? jobOrders : { ...(view === 'completed' && { '-completionDate': t('Completed') }), ...taskOrders }
 
 // maxColumns is the server's limit.
 const maxColumns = 20
@@ -72,9 +51,9 @@ export function ColumnPicker({ sample }: { sample?: Task }) {
         {t('Columns')}
       </button>
       {isOpen && (
-        <FormDialog title={t('Columns')} action={t('Apply')} onSubmit={apply} onClose={() => setOpen(false)}>
+        <TaskDialog title={t('Columns')} action={t('Apply')} onSubmit={apply} onClose={() => setOpen(false)}>
           <NameList label={t('Variables')} name="column" initial={params.getAll('column')} suggest={suggest} />
-        </FormDialog>
+        </TaskDialog>
       )}
     </>
   )

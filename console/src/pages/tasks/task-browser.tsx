@@ -6,12 +6,13 @@ import { type Task, taskId, taskName, useTaskDetails } from '../../api/tasks'
 import { DataList } from '../../components/data-list'
 import { FilterBox } from '../../components/filter-box'
 import { useSelection } from '../../components/selection'
+import { SortSelect } from '../../components/sort-select'
 import { UsernameForm } from '../../components/user-menu'
 import { t } from '../../lib/i18n'
 import { useUrlState } from '../../lib/url-state'
 import { useBulkAssignment } from './bulk-assignment'
 import { listColumns, tableColumns } from './columns'
-import { ColumnPicker, SortSelect } from './list-options'
+import { ColumnPicker, ordersOf } from './list-options'
 import { TaskPanel } from './task-panel'
 import { tasksUrl } from './tasks-url'
 import { useTaskList } from './use-task-list'
@@ -78,7 +79,7 @@ export function TaskBrowser({ view, isTable, openId, username }: TaskBrowserProp
           toolbar={isJobs ? <FilterBox state={jobState} /> : <FilterBox state={taskState} />}
           actions={
             <>
-              {!isTable && <SortSelect view={view} sort={list.sort} />}
+              {!isTable && <SortSelect list={list} orders={ordersOf(view)} />}
               {serverInfo.hasConsoleRoutes && <ColumnPicker sample={list.items[0]} />}
             </>
           }

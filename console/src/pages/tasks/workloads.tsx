@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import { useConsoleStatistics, type Workload } from '../../api/console-statistics'
-import { completeList } from '../../api/list'
+import { completeList, useSortedList } from '../../api/list'
 import { type TaskView, taskFilterModel, viewFilter } from '../../api/task-filter'
 import { useFilter } from '../../api/use-filter'
 import { FailureCount, Timestamp } from '../../components/cells'
@@ -31,6 +31,17 @@ export function Workloads(props: WorkloadsProps) {
 function WorkloadList({ by, view, username }: WorkloadsProps & { by: 'assignee' | 'group' }) {
   const { filter, error } = useFilter(taskFilterModel)
   const query = useConsoleStatistics(`${by}-workload`, filter && viewFilter(view, username, filter))
+  const list = useSortedList(
+    completeList(query, query.data),
+    {
+      name: (row) => row.name,
+      tasks: (row) => row.tasks,
+      unassigned: (row) => row.unassigned,
+      overdue: (row) => row.overdue,
+      oldest: (row) => row.oldestAt,
+    },
+    `${by}Sort`,
+  )
   const isGroup = by === 'group'
   const nameCell = ({ name }: Workload) =>
     name || (!isGroup && view !== 'completed') ? (
@@ -55,15 +66,25 @@ function WorkloadList({ by, view, username }: WorkloadsProps & { by: 'assignee' 
       noun={t('row')}
       nouns={t('rows')}
       summary={isGroup && ` · ${t('A task counts for each of its groups.')}`}
-      list={{ ...completeList(query, query.data), filterError: error }}
+      list={{ ...list, filterError: error }}
       rowKey={(row) => row.name}
       empty={<b>{t('No matching tasks.')}</b>}
       columns={[
-        { header: isGroup ? t('Candidate group') : t('Assignee'), className: 'truncate', cell: nameCell },
-        { header: t('Tasks'), cell: countCell },
-        isGroup && { header: t('Unassigned'), className: 'num', cell: (row) => formatCount(row.unassigned) },
-        { header: t('Overdue'), className: 'num', cell: (row) => <FailureCount count={row.overdue} /> },
-        { header: t('Oldest'), cell: (row) => <Timestamp time={row.oldestAt} /> },
+        { header: isGroup ? t('Candidate group') : t('Assignee'), sort: 'name', className: 'truncate', cell: nameCell },
+        { header: t('Tasks'), sort: 'tasks', cell: countCell },
+        isGroup && {
+          header: t('Unassigned'),
+          sort: 'unassigned',
+          className: 'num',
+          cell: (row) => formatCount(row.unassigned),
+        },
+        {
+          header: t('Overdue'),
+          sort: 'overdue',
+          className: 'num',
+          cell: (row) => <FailureCount count={row.overdue} />,
+        },
+        { header: t('Oldest'), sort: 'oldest', cell: (row) => <Timestamp time={row.oldestAt} /> },
       ]}
     />
   )

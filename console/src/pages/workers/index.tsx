@@ -3,7 +3,7 @@ import type { Schemas } from '../../api/client'
 import { type JobBacklog, useConsoleStatistics } from '../../api/console-statistics'
 import { type FilterModel, textField } from '../../api/filter-model'
 import { useIdleJobs } from '../../api/idle-jobs'
-import { completeList, type ItemOf, useAll } from '../../api/list'
+import { completeList, type ItemOf, useAll, useSortedList } from '../../api/list'
 import { can } from '../../api/server-info'
 import { useFilter } from '../../api/use-filter'
 import { FailureCount } from '../../components/cells'
@@ -59,6 +59,19 @@ export default function Workers() {
     })
   }
   const status = hasMetrics ? combineQueries(backlog, activity) : backlog
+  const list = useSortedList(
+    completeList(status, status.data ? [...types.values()] : undefined),
+    {
+      type: (t) => t.jobType,
+      open: (t) => t.open,
+      noRetries: (t) => t.noRetries,
+      age: (t) => t.oldestAt && now - t.oldestAt,
+      completed: (t) => t.activity?.completed.count ?? 0,
+      failed: (t) => t.activity?.failed.count ?? 0,
+      workers: (t) => t.activity?.workers ?? 0,
+    },
+    'typeSort',
+  )
   const selected = params.get('selected') ?? undefined
   const select = (t: JobType) => updateUrl({ selected: t.jobType === selected ? undefined : t.jobType })
   usePageTitle(selected)
@@ -73,7 +86,7 @@ export default function Workers() {
           <DataList
             label="Job types"
             noun="job type"
-            list={{ ...completeList(status, status.data ? [...types.values()] : undefined), filterError: state.error }}
+            list={{ ...list, filterError: state.error }}
             rowKey={(t) => t.jobType}
             currentKey={selected}
             onRowClick={select}
@@ -87,6 +100,7 @@ export default function Workers() {
             columns={[
               {
                 header: 'Job type',
+                sort: 'type',
                 className: 'truncate',
                 cell: (t) => (
                   <button aria-pressed={t.jobType === selected} onClick={() => select(t)}>
@@ -94,24 +108,37 @@ export default function Workers() {
                   </button>
                 ),
               },
-              { header: 'Open', className: 'num', cell: (t) => formatCount(t.open) },
-              { header: 'No retries', className: 'num', cell: (t) => <FailureCount count={t.noRetries} /> },
+              { header: 'Open', sort: 'open', className: 'num', cell: (t) => formatCount(t.open) },
+              {
+                header: 'No retries',
+                sort: 'noRetries',
+                className: 'num',
+                cell: (t) => <FailureCount count={t.noRetries} />,
+              },
               {
                 header: 'Oldest',
+                sort: 'age',
                 className: 'num',
                 cell: (t) => (t.oldestAt ? formatRoughDuration(now - t.oldestAt) : '–'),
               },
               hasMetrics && {
                 header: 'Completed',
+                sort: 'completed',
                 className: 'num',
                 cell: (t) => formatCount(t.activity?.completed.count ?? 0),
               },
               hasMetrics && {
                 header: 'Failed',
+                sort: 'failed',
                 className: 'num',
                 cell: (t) => <FailureCount count={t.activity?.failed.count ?? 0} />,
               },
-              hasMetrics && { header: 'Workers', className: 'num', cell: (t) => formatCount(t.activity?.workers ?? 0) },
+              hasMetrics && {
+                header: 'Workers',
+                sort: 'workers',
+                className: 'num',
+                cell: (t) => formatCount(t.activity?.workers ?? 0),
+              },
             ]}
           />
           {selected && <JobTypeDetails filter={{ ...range, jobType: selected }} />}

@@ -3,7 +3,7 @@ import { Dialog } from '../../components/dialog'
 import { t } from '../../lib/i18n'
 import { CommandFailure, useTaskCommand } from './task-command'
 
-interface FormDialogProps {
+interface TaskDialogProps {
   title: string
   action: string
   onSubmit: (data: FormData) => unknown
@@ -11,8 +11,8 @@ interface FormDialogProps {
   children: ReactNode
 }
 
-// FormDialog closes when onSubmit succeeds. Otherwise it shows the failure and keeps the input.
-export function FormDialog({ title, action, onSubmit, onClose, children }: FormDialogProps) {
+// TaskDialog closes when onSubmit succeeds. Otherwise it shows the failure and keeps the input.
+export function TaskDialog({ title, action, onSubmit, onClose, children }: TaskDialogProps) {
   const command = useTaskCommand()
   return (
     <Dialog title={title} onClose={() => command.isPending || onClose()}>
