@@ -1,5 +1,5 @@
 import { Component, lazy, type ReactNode, Suspense, useEffect, useRef } from 'react'
-import { Link, Redirect, Route, Switch, useLocation, useSearch } from 'wouter'
+import { Redirect, Route, Switch, useLocation, useSearch } from 'wouter'
 import { useConnectionState } from './api/live-updates'
 import { can } from './api/server-info'
 import { useLoginRequired } from './api/session'
@@ -7,10 +7,9 @@ import { useTenant } from './api/tenant'
 import { CommandPalette } from './components/command-palette'
 import { ConfirmationHost } from './components/confirm'
 import { FileDropZone } from './components/deploy-dialog'
+import { LoadingPage, MessagePage } from './components/message-page'
 import { navItemAt, startPage } from './components/navigation'
-import { QueryStatus } from './components/query-status'
 import { GlobalShortcuts } from './components/shortcuts'
-import { ActivityStrip, Timeline } from './components/timeline'
 import { Toasts } from './components/toasts'
 import { TopBar } from './components/top-bar'
 import { resumeExample } from './example/order-example'
@@ -70,7 +69,7 @@ function Pages() {
   if (redirect) return <Redirect to={redirect} replace />
   return (
     <ErrorBoundary key={pathname.split('/')[1]}>
-      <Suspense fallback={<LoadingPage />}>
+      <Suspense fallback={<LoadingPage subject="this page" />}>
         <Switch>
           <Route path="/" component={Dashboard} />
           <Route path="/processes" component={Processes} />
@@ -89,42 +88,13 @@ function Pages() {
           <Route path="/decisions" component={Decisions} />
           <Route path="/decisions/instances/:key" component={Evaluation} />
           <Route>
-            <MessagePage title={t('Page not found.')}>{t('There is no page at {pathname}.', { pathname })}</MessagePage>
+            <MessagePage title={t('Page not found.')} link={['/', t('Dashboard')]}>
+              {t('There is no page at {pathname}.', { pathname })}
+            </MessagePage>
           </Route>
         </Switch>
       </Suspense>
     </ErrorBoundary>
-  )
-}
-
-const LoadingPage = () => (
-  <>
-    <main>
-      <QueryStatus query={{}} subject="this page" />
-    </main>
-    <Timeline>
-      <ActivityStrip />
-    </Timeline>
-  </>
-)
-
-// MessagePage is a full-page error message. The default action links to the dashboard.
-function MessagePage({ title, children, action }: { title: string; children: ReactNode; action?: ReactNode }) {
-  return (
-    <>
-      <main className="error-page">
-        <h1>{title}</h1>
-        <p>{children}</p>
-        {action ?? (
-          <Link className="btn" href="/">
-            {t('Dashboard')}
-          </Link>
-        )}
-      </main>
-      <Timeline>
-        <ActivityStrip />
-      </Timeline>
-    </>
   )
 }
 

@@ -163,6 +163,7 @@ test('a parent shows and retries the incident of an instance two calls below', a
   await openTab('Called instances')
   await follow(/^middle Active/)
   await see('called by')
+  assert.ok(await button('Cancel', true).isDisabled(), 'only a root instance can be canceled')
 })
 
 test('each iteration shows its own incident and variables', async () => {

@@ -4,7 +4,7 @@ import { helpers, model } from './fixtures.mjs'
 import { setUpConsole } from './harness.mjs'
 
 const s = setUpConsole()
-const { button, runBatch, search, start } = helpers(s)
+const { button, runBatch, search, start, submit } = helpers(s)
 
 for (const page of ['incidents', 'instance']) {
   test(`retrying an error on the ${page} page skips longer messages that contain it`, async () => {
@@ -32,6 +32,7 @@ for (const page of ['incidents', 'instance']) {
     }
     await button(/^Retry (all 2|selected)/).click()
     await runBatch(/incident-resolution/, 'Retry 2 instances')
+    await s.page.getByText('of 2 incidents processed').waitFor()
     const open = await search('incidents', { processDefinitionId: page, state: 'ACTIVE' })
     assert.deepEqual(
       open.map((incident) => incident.errorMessage),
@@ -49,4 +50,14 @@ test('a bulk retry includes a job that failed without a message', async () => {
   await button(/^Retry all \d/).click()
   await runBatch(/incident-resolution/, /^Retry \d/)
   assert.deepEqual(await search('incidents', { state: 'ACTIVE' }), [])
+})
+
+test('a retry keeps the retries that the job already has', async () => {
+  const processInstanceKey = await start('no-message')
+  const [{ jobKey }] = await search('jobs', { processInstanceKey })
+  await s.post(`/jobs/${jobKey}/failure`, { retries: 0 })
+  await s.call('PATCH', `/jobs/${jobKey}`, { changeset: { retries: 5 } })
+  await s.open(`/instances/${processInstanceKey}`)
+  await submit(/resolution/, () => button('Retry', true).click())
+  assert.equal((await search('jobs', { jobKey }))[0].retries, 5)
 })

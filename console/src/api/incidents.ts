@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { Schemas } from './client'
 import { callApi } from './client'
 import type { Instance } from './instances'
-import { chunks, fetchAll } from './list'
+import { chunks, countMatches, fetchAll } from './list'
 import { can } from './server-info'
 
 export type Incident = Schemas['IncidentResult']
@@ -10,10 +10,11 @@ export type Incident = Schemas['IncidentResult']
 // canRetry reports whether the user may update job retries and resolve incidents.
 export const canRetry = () => can('updateJob', 'resolveIncident')
 
-// retryIncident resolves an incident. The job of a job incident gets one more retry first.
+// retryIncident resolves an incident. A job without retries gets one first.
 export async function retryIncident(incident: Incident) {
-  if (incident.jobKey)
-    await callApi('updateJob', { path: { jobKey: incident.jobKey }, body: { changeset: { retries: 1 } } })
+  const { jobKey } = incident
+  if (jobKey && !(await countMatches('searchJobs', { jobKey, retries: { $gt: 0 } })).totalItems)
+    await callApi('updateJob', { path: { jobKey }, body: { changeset: { retries: 1 } } })
   await callApi('resolveIncident', { path: { incidentKey: incident.incidentKey } })
 }
 

@@ -16,6 +16,7 @@ import { DataList } from './data-list'
 import type { Column } from './data-table'
 import { Dialog } from './dialog'
 import { InstanceState } from './instance-state'
+import { QueryStatus } from './query-status'
 import { useSelection } from './selection'
 
 interface InstanceListProps {
@@ -177,11 +178,11 @@ function ColumnsDialog({
   onClose: () => void
 }) {
   const key = instance.processInstanceKey
-  const { data } = useAll('searchVariables', {
+  const variables = useAll('searchVariables', {
     filter: { processInstanceKey: key, scopeKey: key },
     sort: [{ field: 'name', order: 'ASC' }],
   })
-  const names = [...new Set([...shown, ...(data ?? []).map((v) => v.name)])]
+  const names = [...new Set([...shown, ...(variables.data ?? []).map((v) => v.name)])]
   return (
     <Dialog title="Columns" onClose={onClose}>
       <ul className="item-list">
@@ -196,6 +197,7 @@ function ColumnsDialog({
           </li>
         ))}
       </ul>
+      <QueryStatus query={variables} subject="variables" empty={!names.length && 'No variables.'} compact />
       <div className="dialog-actions">
         <button className="btn primary" autoFocus onClick={onClose}>
           Done
@@ -207,7 +209,7 @@ function ColumnsDialog({
 
 // CurrentElements shows the names of an instance's active elements.
 function CurrentElements({ instance, names }: { instance: Instance; names: Record<string, string> }) {
-  const { data } = useApi(
+  const { data, error } = useApi(
     'searchElementInstances',
     {
       body: {
@@ -220,6 +222,7 @@ function CurrentElements({ instance, names }: { instance: Instance; names: Recor
   )
   if (instance.endDate)
     return <span className="faint">{instance.state === 'COMPLETED' ? 'completed' : 'canceled'}</span>
+  if (error) return <span title={error.message}>?</span>
   const places = [
     ...new Set(
       data?.items.filter((e) => e.type !== 'PROCESS').map((e) => e.elementName || names[e.elementId] || e.elementId),

@@ -42,7 +42,6 @@ export function MigrateDialog({
   const statistics = useStatistics(selection ? [definition] : [], rest, model)
   const activeCounts = activeCountsByElement(statistics.data)
   const active = activeIds ?? [...activeCounts.keys()]
-  const many = selection && selection.count > 1
   const label = selection ? selection.label : `this ${noun}`
   const targets = useMigrationTargets(process, definition)
   const [selected, select] = useState('')
@@ -76,7 +75,7 @@ export function MigrateDialog({
       onClose()
       return batch
     },
-    () => (many ? `Migrating ${label} to version ${version}.` : `The ${noun} was migrated to version ${version}.`),
+    () => (selection ? `Migrating ${label} to version ${version}.` : `The ${noun} was migrated to version ${version}.`),
   )
   return (
     <Dialog title={`Migrate ${label} to another version`} onClose={onClose}>

@@ -4,50 +4,17 @@ import { type FilterModel, textField } from '../../api/filter-model'
 import { type FilterOf, useList } from '../../api/list'
 import { can } from '../../api/server-info'
 import { useFilter } from '../../api/use-filter'
-import { Checkbox } from '../../components/checkbox'
 import { confirmAction } from '../../components/confirm'
 import { DataList } from '../../components/data-list'
 import { FilterBox } from '../../components/filter-box'
-import { FormDialog } from '../../components/form-dialog'
+import { FormDialog, InputField } from '../../components/form-dialog'
 import { formatEnum } from '../../lib/format'
 import { AdminSection, RowActions } from './layout'
 
 type Listener = Schemas['GlobalTaskListenerResult']
-// Event is a user task lifecycle event that triggers a global listener.
-type Event = Schemas['GlobalTaskListenerEventTypeEnum']
-// events lists the event types that the listener form offers.
-const events: Event[] = ['all', 'creating', 'assigning', 'updating', 'completing', 'canceling'] as Event[]
+type EventType = Schemas['GlobalTaskListenerEventTypeEnum']
 
-// Draft holds the values of the listener form. exists is false for a new listener.
-interface Draft {
-  id: string
-  type: string
-  eventTypes: Event[]
-  retries: string
-  priority: string
-  afterNonGlobal: boolean
-  exists: boolean
-}
-
-const emptyDraft: Draft = {
-  id: '',
-  type: '',
-  eventTypes: ['all' as Event],
-  retries: '3',
-  priority: '50',
-  afterNonGlobal: false,
-  exists: false,
-}
-// draftOf returns the form values for editing a listener.
-const draftOf = (l: Listener): Draft => ({
-  id: l.id,
-  type: l.type ?? '',
-  eventTypes: l.eventTypes,
-  retries: String(l.retries ?? 3),
-  priority: String(l.priority ?? 50),
-  afterNonGlobal: !!l.afterNonGlobal,
-  exists: true,
-})
+const allEventTypes: EventType[] = ['all', 'creating', 'assigning', 'updating', 'completing', 'canceling']
 
 const model: FilterModel<FilterOf<'searchGlobalTaskListeners'>> = {
   fields: { id: textField('ID', 'id'), type: textField('Job type', 'type') },
@@ -64,7 +31,7 @@ export function Listeners() {
     sort: [{ field: 'priority', order: 'DESC' }],
   })
   const [canEdit, canDelete] = [can('updateGlobalTaskListener'), can('deleteGlobalTaskListener')]
-  const [edited, edit] = useState<Draft>()
+  const [edited, edit] = useState<Partial<Listener>>()
   const remove = (id: string) =>
     confirmAction({
       action: `Delete listener ${id}`,
@@ -77,7 +44,7 @@ export function Listeners() {
       title="Task listeners"
       actions={
         can('createGlobalTaskListener') && (
-          <button className="btn primary" onClick={() => edit(emptyDraft)}>
+          <button className="btn primary" onClick={() => edit({})}>
             Add a listener
           </button>
         )
@@ -109,7 +76,7 @@ export function Listeners() {
               l.source === 'API' ? (
                 <RowActions
                   name={l.id}
-                  onEdit={canEdit && (() => edit(draftOf(l)))}
+                  onEdit={canEdit && (() => edit(l))}
                   onDelete={canDelete && (() => remove(l.id))}
                 />
               ) : (
@@ -118,78 +85,52 @@ export function Listeners() {
           },
         ]}
       />
-      {edited && <ListenerDialog draft={edited} onChange={edit} onClose={() => edit(undefined)} />}
+      {edited && <ListenerDialog initial={edited} onClose={() => edit(undefined)} />}
     </AdminSection>
   )
 }
 
-function ListenerDialog({
-  draft,
-  onChange,
-  onClose,
-}: {
-  draft: Draft
-  onChange: (d: Draft) => void
-  onClose: () => void
-}) {
-  const save = async () => {
-    if (!draft.eventTypes.length) throw new Error('Select at least one event.')
+// ListenerDialog edits a listener, or creates one if initial has no ID.
+function ListenerDialog({ initial, onClose }: { initial: Partial<Listener>; onClose: () => void }) {
+  const [eventTypes, setEventTypes] = useState<EventType[]>(initial.eventTypes ?? ['all'])
+  const save = async (values: Record<string, string>) => {
+    if (!eventTypes.length) throw new Error('Select at least one event.')
     const body = {
-      type: draft.type,
-      eventTypes: draft.eventTypes,
-      retries: Number(draft.retries),
-      priority: Number(draft.priority),
-      afterNonGlobal: draft.afterNonGlobal,
+      type: values.jobType,
+      eventTypes,
+      retries: Number(values.retries),
+      priority: Number(values.priority),
+      afterNonGlobal: !!values.afterNonGlobal,
     }
-    if (draft.exists) await callApi('updateGlobalTaskListener', { path: { id: draft.id }, body })
-    else await callApi('createGlobalTaskListener', { body: { id: draft.id, ...body } })
+    if (initial.id) await callApi('updateGlobalTaskListener', { path: { id: initial.id }, body })
+    else await callApi('createGlobalTaskListener', { body: { id: values.listenerId, ...body } })
   }
-  const toggle = (e: Event) => {
-    const rest = draft.eventTypes.filter((t) => t !== e && (e as string) !== 'all' && (t as string) !== 'all')
-    onChange({ ...draft, eventTypes: draft.eventTypes.includes(e) ? rest : [...rest, e] })
+  // "all" and the single events exclude each other.
+  const toggle = (event: EventType) => {
+    const others = event === 'all' ? [] : eventTypes.filter((e) => e !== event && e !== 'all')
+    setEventTypes(eventTypes.includes(event) ? others : [...others, event])
   }
-  const text = (name: 'id' | 'type' | 'retries' | 'priority', label: string, number = false) => (
-    <label className="field">
-      <span>{label}</span>
-      <input
-        className="input"
-        type={number ? 'number' : 'text'}
-        required
-        value={draft[name]}
-        onInput={(e) => onChange({ ...draft, [name]: e.currentTarget.value })}
-      />
-    </label>
-  )
   return (
-    <FormDialog
-      title={draft.exists ? draft.id : 'Add a listener'}
-      success="Listener saved."
-      onSubmit={save}
-      onClose={onClose}
-    >
-      {!draft.exists && text('id', 'ID')}
-      {text('type', 'Job type')}
+    <FormDialog title={initial.id ?? 'Add a listener'} success="Listener saved." onSubmit={save} onClose={onClose}>
+      {!initial.id && <InputField label="ID" name="listenerId" />}
+      <InputField label="Job type" name="jobType" defaultValue={initial.type} />
       <fieldset className="field-grid">
         <legend className="label-like">Events</legend>
-        {events.map((e) => (
+        {allEventTypes.map((e) => (
           <label key={e}>
-            <input type="checkbox" checked={draft.eventTypes.includes(e)} onChange={() => toggle(e)} />
-            {formatEnum(e)}
+            <input type="checkbox" checked={eventTypes.includes(e)} onChange={() => toggle(e)} />
+            {e}
           </label>
         ))}
       </fieldset>
       <div className="field-grid">
-        {text('retries', 'Retries', true)}
-        {text('priority', 'Priority', true)}
+        <InputField label="Retries" name="retries" type="number" defaultValue={String(initial.retries ?? 3)} />
+        <InputField label="Priority" name="priority" type="number" defaultValue={String(initial.priority ?? 50)} />
       </div>
-      <div className="flex-row">
-        <Checkbox
-          checked={draft.afterNonGlobal}
-          label="Run after the listeners in the model"
-          onChange={() => onChange({ ...draft, afterNonGlobal: !draft.afterNonGlobal })}
-        />
-        <span className="grow">Run after the listeners in the model</span>
-      </div>
+      <label className="flex-row">
+        <input type="checkbox" name="afterNonGlobal" defaultChecked={initial.afterNonGlobal} />
+        Run after the listeners in the model
+      </label>
     </FormDialog>
   )
 }

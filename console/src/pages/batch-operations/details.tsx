@@ -4,6 +4,7 @@ import { callApi } from '../../api/client'
 import { isClientError, useApi, useCommand } from '../../api/query'
 import { can } from '../../api/server-info'
 import { confirmAction } from '../../components/confirm'
+import { LoadingPage, MessagePage } from '../../components/message-page'
 import { lookupFailureTitle, QueryStatus } from '../../components/query-status'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { formatCount, formatDateTime, formatDuration, formatFullDate, formatTime, plural } from '../../lib/format'
@@ -15,13 +16,20 @@ import './batch-operations.css'
 
 const maxCells = 500 // above this count, each cell represents several items
 
+// itemNouns names the items of the batch operations that do not apply to process instances.
+const itemNouns: Partial<Record<BatchOperation['batchOperationType'], string>> = {
+  RESOLVE_INCIDENT: 'incident',
+  UPDATE_JOB: 'job',
+  DELETE_DECISION_INSTANCE: 'decision instance',
+}
+
 // BatchOperationPage shows the progress and the items of one batch operation.
 export default function BatchOperationPage({ params }: { params: { key: string } }) {
   const path = { batchOperationKey: params.key }
   const { data: batch, error } = useApi('getBatchOperation', { path }, { discardPrevious: true })
-  const pause = useCommand(() => callApi('suspendBatchOperation', { path }))
+  const suspend = useCommand(() => callApi('suspendBatchOperation', { path }))
   const resume = useCommand(() => callApi('resumeBatchOperation', { path }))
-  const stop = () =>
+  const cancel = () =>
     confirmAction({
       action: 'Cancel batch operation',
       effect: 'The remaining items are not processed, and the operation cannot be resumed.',
@@ -32,27 +40,11 @@ export default function BatchOperationPage({ params }: { params: { key: string }
   const progress = useProgress(batch)
   if (isClientError(error, batch))
     return (
-      <>
-        <main className="error-page">
-          <h1>{lookupFailureTitle(error, 'Batch operation')}</h1>
-          <p>{error.message}</p>
-        </main>
-        <Timeline>
-          <ActivityStrip />
-        </Timeline>
-      </>
+      <MessagePage title={lookupFailureTitle(error, 'Batch operation')} link={['/batches', 'All batch operations']}>
+        {error.message}
+      </MessagePage>
     )
-  if (!batch)
-    return (
-      <>
-        <main>
-          <QueryStatus query={{}} subject="the batch operation" />
-        </main>
-        <Timeline>
-          <ActivityStrip />
-        </Timeline>
-      </>
-    )
+  if (!batch) return <LoadingPage subject="the batch operation" />
   const { operationsTotalCount: total, operationsCompletedCount: completed, operationsFailedCount: failed } = batch
   return (
     <>
@@ -65,17 +57,17 @@ export default function BatchOperationPage({ params }: { params: { key: string }
             <h1>{batchOperationTitle(batch)}</h1>
           </div>
           {isInProgress(batch) && can('suspendBatchOperation') && (
-            <button className="btn" onClick={() => pause.mutate()}>
+            <button className="btn" disabled={suspend.isPending} onClick={() => suspend.mutate()}>
               Suspend
             </button>
           )}
           {batch.state === 'SUSPENDED' && can('resumeBatchOperation') && (
-            <button className="btn primary" onClick={() => resume.mutate()}>
+            <button className="btn primary" disabled={resume.isPending} onClick={() => resume.mutate()}>
               Resume
             </button>
           )}
           {(isInProgress(batch) || batch.state === 'SUSPENDED') && can('cancelBatchOperation') && (
-            <button className="btn danger" onClick={stop}>
+            <button className="btn danger" onClick={cancel}>
               Cancel operation
             </button>
           )}
@@ -83,7 +75,8 @@ export default function BatchOperationPage({ params }: { params: { key: string }
         <div className="flex-row progress-summary">
           {total || isInProgress(batch) ? (
             <p className="big grow">
-              <b>{formatCount(processedCount(batch))}</b> of {plural(total, 'instance')} processed
+              <b>{formatCount(processedCount(batch))}</b> of{' '}
+              {plural(total, itemNouns[batch.batchOperationType] ?? 'instance')} processed
             </p>
           ) : (
             <p className="big grow">No instances matched the filter.</p>

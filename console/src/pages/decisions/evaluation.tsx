@@ -6,6 +6,7 @@ import { isClientError, useApi } from '../../api/query'
 import { can } from '../../api/server-info'
 import { tenantQuery } from '../../api/tenant'
 import { confirmAction } from '../../components/confirm'
+import { MessagePage } from '../../components/message-page'
 import { lookupFailureTitle, QueryStatus } from '../../components/query-status'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { formatDateTime, formatFullDate } from '../../lib/format'
@@ -47,15 +48,9 @@ export default function Evaluation({ params }: { params: { key: string } }) {
   }
   if (isClientError(error, data))
     return (
-      <>
-        <main className="error-page">
-          <h1>{lookupFailureTitle(error, 'Decision instance')}</h1>
-          <p>{error.message}</p>
-        </main>
-        <Timeline>
-          <ActivityStrip />
-        </Timeline>
-      </>
+      <MessagePage title={lookupFailureTitle(error, 'Decision instance')} link={['/decisions', 'All decisions']}>
+        {error.message}
+      </MessagePage>
     )
   const outputs = data?.matchedRules.map((r) => ({
     index: r.ruleIndex,

@@ -88,8 +88,7 @@ export function IncidentCard({ incident, otherIncidentCount, noun, instance, onP
       </div>
       <p className="related">
         {isSuspended && `Resume the ${noun} before you retry. `}
-        {sameErrorCount > 1 &&
-          `${sameErrorCount - 1} more ${sameErrorCount === 2 ? noun : noun + 's'} failed here with the same error. `}
+        {sameErrorCount > 1 && `${plural(sameErrorCount - 1, 'more incident')} with the same error at this element. `}
         {lastCompleted?.endDate &&
           `Another instance completed it at ${formatDateTime(lastCompleted.endDate)}, so a retry may succeed. `}
         {otherIncidentCount > 0 && `${capitalize(plural(otherIncidentCount, 'other incident'))} in this ${noun}.`}

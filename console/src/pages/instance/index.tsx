@@ -20,10 +20,10 @@ import { useMigrationTargets } from '../../api/versions'
 import { confirmAction } from '../../components/confirm'
 import { type Badge, Diagram, ModelStatus } from '../../components/diagram'
 import { suspensionEffect } from '../../components/instance-state'
+import { LoadingPage, MessagePage } from '../../components/message-page'
 import { MigrateDialog } from '../../components/migrate-dialog'
 import { usePageActions } from '../../components/page-actions'
 import { combineQueries, lookupFailureTitle, QueryStatus } from '../../components/query-status'
-import { Timeline } from '../../components/timeline'
 import { capitalize, describeIncident, formatCount, formatDuration, formatRoughDuration } from '../../lib/format'
 import { usePageTitle } from '../../lib/page-title'
 import { notify } from '../../lib/toasts'
@@ -127,6 +127,7 @@ export default function InstancePage({ params }: { params: { key: string } }) {
   )
   const badges = useMemo(() => badgesOf(historyRows, markers, until), [historyRows, markers, until])
 
+  const isCalled = !!instance?.parentProcessInstanceKey
   const noun = model?.noun ?? 'instance'
   usePageTitle(instance?.businessId || key)
   usePageActions(
@@ -142,41 +143,20 @@ export default function InstancePage({ params }: { params: { key: string } }) {
             ? [{ text: `Migrate this ${noun}`, run: () => setMigrating(true) }]
             : []),
           ...(can('suspendProcessInstance') ? [{ text: `Suspend this ${noun}`, run: suspend }] : []),
-          ...(can('cancelProcessInstance') ? [{ text: `Cancel this ${noun}`, run: cancel }] : []),
+          ...(can('cancelProcessInstance') && !isCalled ? [{ text: `Cancel this ${noun}`, run: cancel }] : []),
         ]
       : [],
   )
 
   if (isClientError(error, instance)) {
     return (
-      <>
-        <main className="error-page">
-          <h1>{lookupFailureTitle(error, 'Instance')}</h1>
-          <p>
-            {error.message}
-            {tenant && ' It may belong to a different tenant.'}
-          </p>
-          <Link className="btn" href="/instances">
-            All instances
-          </Link>
-        </main>
-        <Timeline>
-          <div className="strip" />
-        </Timeline>
-      </>
+      <MessagePage title={lookupFailureTitle(error, 'Instance')} link={['/instances', 'All instances']}>
+        {error.message}
+        {tenant && ' It may belong to a different tenant.'}
+      </MessagePage>
     )
   }
-  if (!instance || !status.data)
-    return (
-      <>
-        <main>
-          <QueryStatus query={status} subject="the instance" />
-        </main>
-        <Timeline>
-          <div className="strip" />
-        </Timeline>
-      </>
-    )
+  if (!instance || !status.data) return <LoadingPage query={status} subject="the instance" />
   const isSuspended = instance.state === 'SUSPENDED'
   const started = Date.parse(instance.startDate)
   const duration = (instance.endDate ? Date.parse(instance.endDate) : now) - started
@@ -246,7 +226,12 @@ export default function InstancePage({ params }: { params: { key: string } }) {
             </button>
           )}
           {!instance.endDate && can('cancelProcessInstance') && (
-            <button className="btn danger" onClick={cancel}>
+            <button
+              className="btn danger"
+              disabled={isCalled}
+              title={isCalled ? 'A called instance is canceled only together with its root instance.' : undefined}
+              onClick={cancel}
+            >
               Cancel
             </button>
           )}

@@ -8,7 +8,7 @@ import { useApi, useCommand } from '../../api/query'
 import { can } from '../../api/server-info'
 import { Dialog } from '../../components/dialog'
 import { QueryStatus } from '../../components/query-status'
-import { formatCount, formatTotal } from '../../lib/format'
+import { formatCount, formatTotal, plural } from '../../lib/format'
 import { parseJson, toJson } from '../../lib/json'
 import { useDebounced } from '../../lib/use-debounced'
 
@@ -33,7 +33,7 @@ function summarizeValue(value: string): string {
   if (value.startsWith('[')) {
     try {
       const list = parseJson(value) as unknown[]
-      if (list.length > 2 || value.length > 60) return `[ ${list.length} items ]`
+      if (list.length > 2 || value.length > 60) return `[ ${plural(list.length, 'item')} ]`
     } catch {
       // The server truncated the value.
     }
@@ -191,7 +191,7 @@ function VariableDialog({
         {parseError && <pre className="error-message">{parseError}</pre>}
         <div className="dialog-actions">
           {!readOnly && (
-            <button className="btn primary" type="submit" disabled={save.isPending}>
+            <button className="btn primary" type="submit" disabled={isLoading || save.isPending}>
               Save
             </button>
           )}

@@ -8,6 +8,7 @@ import { confirmAction } from '../../components/confirm'
 import { DeployDialog } from '../../components/deploy-dialog'
 import { fitToViewport } from '../../components/diagram'
 import { ExpressionDialog } from '../../components/expression-dialog'
+import { MessagePage } from '../../components/message-page'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { toJson } from '../../lib/json'
 import { type Autosave, startAutosave } from './autosave'
@@ -113,18 +114,9 @@ export default function EditModel({ params }: { params: { id: string } }) {
   }
   if (latest && !deployed && !draft)
     return (
-      <>
-        <main className="error-page">
-          <h1>Process {id} not found.</h1>
-          <p>It was never deployed here.</p>
-          <Link className="btn" href="/models">
-            Modeler
-          </Link>
-        </main>
-        <Timeline>
-          <ActivityStrip />
-        </Timeline>
-      </>
+      <MessagePage title={`Process ${id} not found.`} link={['/models', 'Modeler']}>
+        It was never deployed here.
+      </MessagePage>
     )
   return (
     <>

@@ -15,8 +15,8 @@ import { StateLabel } from '../../components/cells'
 import { Diagram, ModelStatus } from '../../components/diagram'
 import { FilterBox } from '../../components/filter-box'
 import { InstanceList } from '../../components/instance-list'
+import { LoadingPage, MessagePage } from '../../components/message-page'
 import { usePageActions } from '../../components/page-actions'
-import { QueryStatus } from '../../components/query-status'
 import { canRetryAll, confirmRetryAll } from '../../components/retry'
 import { SavedFilters } from '../../components/saved-filters'
 import { StartDialog } from '../../components/start-dialog'
@@ -138,29 +138,13 @@ export default function Process({ params }: { params: { id: string } }) {
 
   if (versions && !versions.length) {
     return (
-      <>
-        <main className="error-page">
-          <h1>Process {id} not found.</h1>
-          <p>
-            It was never deployed here, or it was deleted.
-            {(tenant || chosenTenant) && ' It may belong to a different tenant.'}
-          </p>
-          <Link className="btn" href="/processes">
-            All processes
-          </Link>
-        </main>
-        <Timeline>
-          <ActivityStrip />
-        </Timeline>
-      </>
+      <MessagePage title={`Process ${id} not found.`} link={['/processes', 'All processes']}>
+        It was never deployed here, or it was deleted.
+        {(tenant || chosenTenant) && ' It may belong to a different tenant.'}
+      </MessagePage>
     )
   }
-  if (!versions)
-    return (
-      <main>
-        <QueryStatus query={versionsQuery} subject="the process" />
-      </main>
-    )
+  if (!versions) return <LoadingPage query={versionsQuery} subject="the process" />
   const inVersionMenu = selectedVersion && !error ? terms.filter((t) => t.kind === 'version') : []
   const shown = terms.filter((t) => !inVersionMenu.includes(t))
   const tools = (
