@@ -49,6 +49,7 @@ func templateRecords(process, finished int64) []record.Record {
 		State:      "ACTIVE",
 		StartedAt:  1,
 		RootKey:    first,
+		BusinessID: fmt.Sprint("ORD-", first%100_000_000),
 		TenantID:   "<default>",
 	}
 	element := func(i int64, id, kind, state string) *record.ElementInstance {

@@ -19,7 +19,11 @@ func (v *View) ProcessDefinition(ctx context.Context, key int64) (*record.Proces
 
 // ProcessInstances searches process instances.
 func (v *View) ProcessInstances(ctx context.Context, q Query) (Result[record.ProcessInstance], error) {
-	return find(ctx, v, processInstances, q, nil)
+	restrict, err := restrictByBusinessID(ctx, v, q)
+	if err != nil {
+		return Result[record.ProcessInstance]{}, err
+	}
+	return find(ctx, v, processInstances, q, restrict)
 }
 
 // ProcessInstance returns a process instance, or ErrNotFound.

@@ -104,7 +104,7 @@ type ProcessCount struct {
 // InstancesByProcess counts the matching process instances by process and tenant.
 func (st Statistics) InstancesByProcess(ctx context.Context, q Query) (counts []ProcessCount, err error) {
 	// The unary plus keeps SQLite from scanning the index of all instances for its order.
-	err = aggregate(ctx, st.view, processInstances, q, "SELECT t.process, count(*) FROM process_instance t",
+	err = aggregate(ctx, st.view, processInstances, q, "SELECT +t.process, count(*) FROM process_instance t",
 		" GROUP BY +t.process", func(scan func(...any) error) error {
 			var process, instances int64
 			err := scan(&process, &instances)
@@ -127,7 +127,7 @@ type BodyCount struct {
 func (st Statistics) MultiInstanceBodies(ctx context.Context, q Query) (counts []BodyCount, err error) {
 	q.Conditions = append(slices.Clip(q.Conditions),
 		Condition{Field: "state", Op: In, Values: []any{"ACTIVE", "SUSPENDED"}})
-	const columns = `SELECT e.element_id, sum(x.has_incident = 0), sum(x.has_incident = 1)
+	const columns = `SELECT e.element_id, count(*) - sum(x.has_incident), sum(x.has_incident)
 		FROM (SELECT t.key FROM process_instance t`
 	bodies := fmt.Sprintf(`) t%s WHERE +x.state = %d AND +x.type = %d AND EXISTS (SELECT 1 FROM element_instance i
 		WHERE i.process_instance = t.key AND +i.element = x.element AND +i.state = x.state AND i.type <> x.type)
