@@ -26,7 +26,7 @@ test('shows the cluster topology and usage', async () => {
   await s.page.getByRole('heading', { name: 'Node 0' }).waitFor()
   await s.page.getByText('healthy').waitFor()
   await s.post('/process-instances', { processDefinitionId: 'order', variables: { orderId: 'U-1' } })
-  await s.page.getByText('1 instance started').waitFor()
+  await s.page.getByText('1 root instance started').waitFor()
 })
 
 test('warns if backups are not configured', async () => {

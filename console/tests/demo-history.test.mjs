@@ -97,10 +97,11 @@ test('a bulk retry does not count the parents of failing instances', async () =>
   await s.page.getByRole('dialog').getByRole('button', { name: 'Retry 8 instances' }).waitFor()
 })
 
-test('the dashboard shows an example of long error messages that differ', async () => {
+test('the dashboard names a cause without the request ID of one message', async () => {
   await s.logIn('operator')
   await s.open('/')
-  await s.page.getByText('107 different messages, such as: The payment provider returned 503').waitFor()
+  await see('The payment provider returned 503 Service Unavailable')
+  await s.page.getByText('107 different messages, such as: (request ID').waitFor()
 })
 
 test('job-based user tasks are not reported as jobs without a worker', async () => {

@@ -207,6 +207,7 @@ test('evaluates a decision and highlights the matched rules', async () => {
   await s.page.getByRole('heading', { name: '10' }).waitFor()
   await s.page.getByRole('row', { name: 'Rule 1, matched' }).waitFor()
   await s.page.getByRole('button', { name: 'Delete', exact: true }).click()
+  s.allowStatus(404) // a live update can arrive before the response
   await s.page.getByRole('button', { name: 'Delete decision instance' }).click()
   await s.page.getByText('This decision has not been evaluated.').waitFor()
 })

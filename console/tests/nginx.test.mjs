@@ -41,7 +41,7 @@ async function startNginx(t, port, directives) {
   })
   let log = ''
   await new Promise((started, failed) => {
-    nginx.on('error', failed).on('exit', () => failed(new Error(log)))
+    nginx.on('error', failed).on('close', () => failed(new Error(log)))
     nginx.stderr.on('data', (text) => {
       log += text
       if (log.includes('getrlimit')) started() // logged after the port is bound
@@ -62,7 +62,12 @@ async function publish(t, settings, directives) {
     ...settings,
   )
   t.after(server.stop)
-  await startNginx(t, port, directives(new URL(server.url).origin))
+  try {
+    await startNginx(t, port, directives(new URL(server.url).origin))
+  } catch (failure) {
+    if (!failure.message.includes('in use')) throw failure
+    return publish(t, settings, directives) // another process took the port
+  }
   const args = [...sandbox(), '--no-proxy-server', '--host-resolver-rules=MAP *.example 127.0.0.1']
   const instance = await chromium.launch({ executablePath: browser(), args })
   t.after(() => instance.close())

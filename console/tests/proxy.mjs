@@ -39,5 +39,9 @@ export async function startProxy(target, prefix = '') {
   })
   proxy.keepAliveTimeout = 0
   await new Promise((listening) => proxy.listen(0, '127.0.0.1', listening))
-  return { url: `http://127.0.0.1:${proxy.address().port}${prefix}`, stop: () => proxy.close().closeAllConnections() }
+  return {
+    url: `http://127.0.0.1:${proxy.address().port}${prefix}`,
+    setTarget: (url) => (target = url),
+    stop: () => proxy.close().closeAllConnections(),
+  }
 }

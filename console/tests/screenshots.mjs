@@ -1,7 +1,6 @@
 // Takes the screenshots for the documentation. Usage: screenshots.mjs DIRECTORY.
 import { chromium } from 'playwright-core'
 import { browser, sandbox, serve, withHistory } from './harness.mjs'
-import { seedCluster } from './seed.mjs'
 
 const directory = process.argv[2]
 const { url, stop } = await serve(...withHistory)
@@ -29,29 +28,16 @@ await take('process', '/processes/order-fulfillment?show=time', 'Duration by ele
 await take('instance', `/instances/${stopped.processInstanceKey}`, 'Retry')
 await page.evaluate(() => localStorage.setItem('me', 'maria'))
 await take('task', `/tasks/${task.userTaskKey}`, 'submitted by')
-await stop()
 
-// The simulation needs no history, and shows a model with parallel branches.
-const example = await serve()
-await seedCluster(example.url)
-await page.goto(`${example.url}/models/order-fulfilment`)
+await page.goto(`${url}/models/expense-report`)
 await page.getByRole('button', { name: 'Simulate' }).click()
-await page
-  .getByLabel('Variables, as JSON')
-  .fill('{"orderId": "A-1", "customer": {"name": "Mira Okafor", "tier": "gold"}}')
+await page.getByLabel('Variables, as JSON').fill('{"amount": 120, "requester": "Mira Okafor"}')
 await page.getByRole('button', { name: 'Start', exact: true }).click()
-for (const [step, response] of [
-  ['check-stock', '{"inStock": true}'],
-  ['charge-card', '{"paid": true}'],
-  ['send-invoice', '{}'],
-]) {
-  await page.getByRole('button', { name: 'Advance 1 hour' }).click()
-  const field = page.getByLabel(`Result of ${step}, as JSON`)
-  await field.fill(response)
-  await field.press('Enter')
-  await field.waitFor({ state: 'detached' })
-}
+await page.getByRole('button', { name: 'Advance 1 hour' }).click()
+await page.getByText('now 1 h later').waitFor()
+await page.getByRole('button', { name: 'Complete job' }).click()
+await page.getByLabel('Result of notify-employee, as JSON').waitFor()
 await page.waitForTimeout(800)
 await page.screenshot({ path: `${directory}/simulation.png` })
 await b.close()
-example.stop()
+await stop()

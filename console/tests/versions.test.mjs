@@ -211,6 +211,7 @@ test('deletes a finished instance', async () => {
   await s.post(`/process-instances/${processInstanceKey}/cancellation`)
   await s.open(`/instances/${processInstanceKey}`)
   await s.page.getByRole('button', { name: 'Delete', exact: true }).click()
+  s.allowStatus(404) // a live update can arrive before the response
   await s.page.getByRole('button', { name: 'Delete the instance' }).click()
   await s.page.getByText('Deleted.').waitFor()
   await s.page.waitForURL('**/instances')

@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react'
 import type { Operation } from '../api/client'
 import { can } from '../api/server-info'
 import { startsOnTasks } from '../api/tasks'
@@ -50,3 +51,16 @@ export const visibleNavItems = () =>
 
 // navItemAt returns the navigation item that a path belongs to.
 export const navItemAt = (path: string) => navItems().find(({ to }) => path === to || path.startsWith(to + '/'))
+
+// useScrollToCurrentLink returns a ref for a menu, and keeps its current link visible on a narrow screen.
+export function useScrollToCurrentLink(pathname?: string) {
+  const nav = useRef<HTMLElement>(null)
+  useEffect(() => {
+    const show = () =>
+      nav.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
+    const widths = new ResizeObserver(show) // links widen when their counts load
+    for (const link of nav.current!.children) widths.observe(link)
+    return () => widths.disconnect()
+  }, [pathname])
+  return nav
+}

@@ -15,13 +15,12 @@ export function readNewPassword({ password, repeated }: Record<string, string>) 
   return password
 }
 
-const messagesByTitle: Record<string, string> = {
-  WRONG_PASSWORD: t('The current password is incorrect.'),
-  TOO_MANY_ATTEMPTS: t('Too many incorrect passwords. Wait a minute and try again.'),
-}
-
 // ChangePasswordDialog changes the password of the logged-in user.
 export function ChangePasswordDialog({ onClose }: { onClose: () => void }) {
+  const messagesByTitle: Record<string, string> = {
+    WRONG_PASSWORD: t('The current password is incorrect.'),
+    TOO_MANY_ATTEMPTS: t('Too many incorrect passwords. Wait a minute and try again.'),
+  }
   const change = (values: Record<string, string>) =>
     getConsoleJson('/console/identity/password', undefined, {
       currentPassword: values.current,

@@ -1,9 +1,8 @@
-import { useEffect, useRef } from 'react'
 import { Link, useLocation } from 'wouter'
 import { useApi } from '../api/query'
 import { formatTotal } from '../lib/format'
 import { t } from '../lib/i18n'
-import { navItemAt, visibleNavItems } from './navigation'
+import { navItemAt, useScrollToCurrentLink, visibleNavItems } from './navigation'
 import { openPalette } from './page-actions'
 import { showHelp } from './shortcuts'
 import { TenantSwitcher } from './tenant-switcher'
@@ -58,14 +57,7 @@ function NavCount({ area }: { area: string }) {
 
 export function TopBar() {
   const [pathname] = useLocation()
-  const nav = useRef<HTMLElement>(null)
-  useEffect(() => {
-    const show = () =>
-      nav.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
-    const widths = new ResizeObserver(show) // links widen when their counts load
-    for (const link of nav.current!.children) widths.observe(link)
-    return () => widths.disconnect()
-  }, [pathname])
+  const nav = useScrollToCurrentLink(pathname)
   return (
     <header className="top-bar">
       <Link className="logo" href="/">

@@ -120,17 +120,17 @@ const incidentTitles: Record<string, string> = {
   UNSPECIFIED: 'Unknown error',
 }
 
-// describeIncident splits a job's error message at its first colon into a title and details. Long messages and other
-// incident types get a standard title.
+// describeIncident splits a job's error message at its first colon or parenthesis into a title and details. Long
+// messages and other incident types get a standard title.
 export function describeIncident(type: string, message: string): { title: string; details: string } {
   const text = message.trim()
   const first = text.split('\n', 1)[0]
-  const colon = first.search(/:\s/)
-  const sentence = colon > 0 ? first.slice(0, colon) : first
+  const end = first.search(/:\s|\s\(/)
+  const sentence = end > 0 ? first.slice(0, end) : first
   if (type === 'JOB_NO_RETRIES' && sentence && sentence.length <= 70) {
     return {
       title: capitalize(sentence.replace(/[.\s]+$/, '')),
-      details: text.slice(colon > 0 ? colon + 1 : first.length).trim(),
+      details: text.slice(end > 0 ? end + 1 : first.length).trim(),
     }
   }
   return { title: incidentTitles[type] ?? capitalize(formatEnum(type)), details: text }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import ts from 'typescript'
 import { t } from '../../src/lib/i18n.ts'
 
 const root = new URL('../../src/', import.meta.url)
@@ -43,4 +44,15 @@ test('values are inserted literally, and counts select the plural', () => {
   assert.equal(t('Remove {name}', { name: '<a> {name} $& $t(x)' }), 'Remove <a> {name} $& $t(x)')
   assert.equal(t('{count, number} tasks', { count: 1 }), '1 task')
   assert.equal(t('{count, number} tasks', { count: 1200 }), '1,200 tasks')
+})
+
+test('shared modules translate while they render, because the language depends on the page', () => {
+  const translatesOnLoad = (node) =>
+    !ts.isFunctionLike(node) &&
+    ((ts.isCallExpression(node) && node.expression.text === 't') || ts.forEachChild(node, translatesOnLoad))
+  const shared = sources.filter((file) => !/^(pages\/tasks|api\/task-filter)/.test(file))
+  assert.deepEqual(
+    shared.filter((file) => translatesOnLoad(ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest))),
+    [],
+  )
 })

@@ -82,7 +82,7 @@ function Usage() {
     <dl className="card key-values" aria-label="The last 30 days">
       <div>
         <dt>In the last 30 days</dt>
-        <dd>{plural(data.processInstances, 'instance')} started</dd>
+        <dd>{plural(data.processInstances, 'root instance')} started</dd>
       </div>
       <div>
         <dt>Decisions</dt>

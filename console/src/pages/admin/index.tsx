@@ -3,6 +3,7 @@ import { Link } from 'wouter'
 import type { Operation } from '../../api/client'
 import { useApi } from '../../api/query'
 import { can } from '../../api/server-info'
+import { useScrollToCurrentLink } from '../../components/navigation'
 import { ActivityStrip, Timeline } from '../../components/timeline'
 import { formatTotal } from '../../lib/format'
 import { AuditLog } from './audit-log'
@@ -53,10 +54,11 @@ export default function Admin({ params }: { params: { area?: string; id?: string
   const kind = entityPages.find((k) => k.path === area)
   const Other = otherPages.find((o) => o.path === area)?.page
   const requested = [...entityKinds, ...sections].find((p) => p.path === area)
+  const nav = useScrollToCurrentLink(area)
   return (
     <>
       <main className="admin">
-        <nav aria-label="Administration">
+        <nav ref={nav} aria-label="Administration">
           {entityPages.map((k) => (
             <NavEntry key={k.path} path={k.path} name={k.name} search={k.search} currentPath={area} />
           ))}

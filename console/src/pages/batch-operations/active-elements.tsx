@@ -1,11 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from 'wouter'
 import { callApi } from '../../api/client'
+import { activeCountsByElement, useStatistics } from '../../api/element-statistics'
 import type { Instance } from '../../api/instances'
 import { elementName, useModel } from '../../api/process-model'
-import { useApi } from '../../api/query'
 import { tenantQuery } from '../../api/tenant'
-import { formatCount } from '../../lib/format'
+import { QueryStatus } from '../../components/query-status'
+import { formatCount, plural } from '../../lib/format'
 
 // maxVersions limits the process versions whose active elements are shown.
 const maxVersions = 3
@@ -75,13 +76,9 @@ interface VersionProps {
 // Version shows the active elements of a batch operation's instances in one process version.
 function Version({ batch, definition, process, name, version, tenant }: VersionProps) {
   const model = useModel(definition, process)
-  const { data } = useApi('getProcessDefinitionStatistics', {
-    path: { processDefinitionKey: definition },
-    body: { filter: { batchOperationKey: batch } },
-  })
-  const elements = (data?.items ?? [])
-    .map((s) => ({ id: s.elementId, count: s.active + s.incidents }))
-    .filter((s) => s.count > 0)
+  const statistics = useStatistics([definition], { batchOperationKey: batch }, model)
+  const elements = [...activeCountsByElement(statistics.data)]
+    .map(([id, count]) => ({ id, count }))
     .sort((a, b) => b.count - a.count)
   const rest = elements.slice(5)
   return (
@@ -106,11 +103,12 @@ function Version({ batch, definition, process, name, version, tenant }: VersionP
         ))}
         {rest.length > 0 && (
           <li>
-            <span>{rest.length === 1 ? '1 other element' : `${rest.length} other elements`}</span>
+            <span>{plural(rest.length, 'other element')}</span>
             <span>{formatCount(rest.reduce((sum, s) => sum + s.count, 0))}</span>
           </li>
         )}
       </ul>
+      <QueryStatus query={statistics} subject="active elements" compact />
     </>
   )
 }

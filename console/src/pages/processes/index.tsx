@@ -105,7 +105,7 @@ export default function Processes() {
               cell: (p) => (running.data ? formatCount(countsOf(p)!.active) : '?'),
             },
             {
-              header: 'With an incident',
+              header: 'With incident',
               className: 'num',
               cell: (p) => <FailureCount count={countsOf(p)?.withIncident} />,
             },
