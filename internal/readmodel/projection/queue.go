@@ -156,6 +156,7 @@ func (s *Store) drain(ctx context.Context, retry *time.Timer) {
 			j.done <- j.do(ctx, s.writer)
 		default:
 		}
+		s.awaitMoreBatches() // under steady load, the queue is never empty
 	}
 }
 
@@ -165,10 +166,12 @@ func (s *Store) awaitMoreBatches() {
 	s.mu.Lock()
 	linger := s.linger
 	if time.Since(s.lastWaitAt) < recentWaitWindow {
-		linger /= 16
+		linger /= 50
 	}
-	if s.waiting > 0 || len(s.queue) == 0 {
+	if s.waiting > 0 || len(s.queue) == 0 || s.hasFullTransaction(s.queueBytes) {
 		linger = 0
+	} else {
+		linger -= time.Since(s.queue[0].at)
 	}
 	s.isLingering = linger > 0
 	s.mu.Unlock()
@@ -191,11 +194,16 @@ func (s *Store) awaitMoreBatches() {
 		case <-s.background.Stopping(): // the channel is closed, so run sees it too
 			return
 		case <-s.wake:
-			if _, bytes := s.Pending(); bytes > 300*maxTransactionRecords {
+			if _, bytes := s.Pending(); s.hasFullTransaction(bytes) {
 				return
 			}
 		}
 	}
+}
+
+// hasFullTransaction reports whether a queue of the given size must be written without further delay.
+func (s *Store) hasFullTransaction(queueBytes int64) bool {
+	return queueBytes > min(300*maxTransactionRecords, s.queueLimit/2)
 }
 
 // dequeue removes and returns the batches for one transaction.

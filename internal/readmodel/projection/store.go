@@ -28,7 +28,7 @@ type Options struct {
 	PreviousCluster string        // an earlier cluster ID that is accepted and replaced
 	CacheBytes      int64         // the total page cache of all connections; default 64 MiB
 	QueueBytes      int64         // the approximate queue size at which Feed blocks; default 64 MiB
-	Linger          time.Duration // the delay for coalescing writes; default 80 ms; negative for none
+	Linger          time.Duration // the delay for coalescing writes; default 250 ms; negative for none
 	Logger          *slog.Logger  // nil discards the log
 }
 
@@ -108,7 +108,7 @@ func Open(opts Options) (*Store, error) {
 		s.queueLimit = 64 << 20
 	}
 	if s.linger == 0 {
-		s.linger = 80 * time.Millisecond
+		s.linger = 250 * time.Millisecond
 	}
 	if opts.CacheBytes <= 0 {
 		opts.CacheBytes = 64 << 20

@@ -26,6 +26,8 @@ func InsertIfAbsent(table, source string) string {
 
 // Upsert returns a statement that inserts rowCount rows, with one parameter per value. The first column is the primary
 // key. If a row already exists, only its mutable columns are updated.
+//
+// After an error the caller must roll back the transaction. OR FAIL saves the journal that would undo the statement.
 func Upsert(table string, columns, mutable []string, rowCount int) string {
 	action := "NOTHING"
 	if len(mutable) > 0 {
@@ -36,7 +38,7 @@ func Upsert(table string, columns, mutable []string, rowCount int) string {
 		action = "UPDATE SET " + strings.Join(assignments, ", ")
 	}
 	row := "(?" + strings.Repeat(",?", len(columns)-1) + ")"
-	return fmt.Sprintf("INSERT INTO %s (%s) VALUES %s ON CONFLICT (%s) DO %s",
+	return fmt.Sprintf("INSERT OR FAIL INTO %s (%s) VALUES %s ON CONFLICT (%s) DO %s",
 		table, strings.Join(columns, ","), row+strings.Repeat(","+row, rowCount-1), columns[0], action)
 }
 
