@@ -63,6 +63,7 @@ type Engine struct {
 	joinCursors      map[joinCursorKey]int64           // children up to this key cannot reach the join
 	firstWaitingJoin map[int64]int32                   // by scope: lowest gateway that may hold tokens
 	expensive        map[any]int                       // remaining penalty by definition or decision
+	payloadBuffer    []byte                            // scratch space of Variables.visible
 	newJobs          bool                              // jobs became activatable since the last CheckIdle
 
 	foregroundCursor int64 // lowest ticket that may be waiting in the foreground lane

@@ -49,6 +49,7 @@ func (vs *Variables) write(n *Node, name string, old *state.Variable, next state
 		next.Key = vs.tx.NewKey()
 		if !n.Instance.HasLocals {
 			n.Instance.HasLocals = true
+			vs.tx.State.DeclareNoVariables(n.Instance.Key)
 			vs.tx.Instances.MarkDirty(n.Instance)
 		}
 	}
@@ -135,7 +136,20 @@ func (vs *Variables) lookup(scope int64, name string) []byte {
 
 // visible returns the variables visible from scope as a JSON object, restricted to names unless that is empty.
 func (vs *Variables) visible(scope int64, names []string) ([]byte, *Failure) {
-	doc := []byte{'{'}
+	e := vs.tx.engine
+	doc, f := closePayload(vs.appendVisible(append(e.payloadBuffer[:0], '{'), scope, names))
+	if cap(doc) > maxPayloadBuffer {
+		return doc, f
+	}
+	e.payloadBuffer = doc
+	return bytes.Clone(doc), f
+}
+
+// maxPayloadBuffer is the capacity in bytes up to which Engine.payloadBuffer is reused.
+const maxPayloadBuffer = 64 << 10
+
+// appendVisible appends the fields for visible to an open JSON object. It stops after exceeding maxPayloadBytes.
+func (vs *Variables) appendVisible(doc []byte, scope int64, names []string) []byte {
 	if len(names) > 0 {
 		seen := map[string]bool{}
 		for _, name := range names {
@@ -144,7 +158,7 @@ func (vs *Variables) visible(scope int64, names []string) ([]byte, *Failure) {
 				doc = append(appendName(doc, name), v...)
 			}
 		}
-		return closePayload(doc)
+		return doc
 	}
 	var seen map[string]bool
 	for scope != 0 {
@@ -173,7 +187,7 @@ func (vs *Variables) visible(scope int64, names []string) ([]byte, *Failure) {
 		}
 		scope = i.Scope
 	}
-	return closePayload(doc)
+	return doc
 }
 
 // locals returns the variables written to the scope n as a JSON object. For a called process this excludes the

@@ -83,6 +83,7 @@ func (p *Partition) tryBatch(e *batchRun) (done bool, err error) {
 		}
 		kv.Discard()
 		p.engine.ResetCaches()
+		p.cache.Reset()
 		if err = storeFailure(cause); err != nil {
 			return
 		}
@@ -96,7 +97,7 @@ func (p *Partition) tryBatch(e *batchRun) (done bool, err error) {
 			err = fmt.Errorf("the engine panicked repeatedly: %v", cause)
 		}
 	}()
-	tx = p.engine.Begin(state.NewTx(kv, p.opts.Number), p.now())
+	tx = p.engine.Begin(state.NewTx(p.cache.Wrap(kv), p.opts.Number), p.now())
 	e.attempts.Prepare(tx)
 	if e.isRound {
 		p.runRound(tx)

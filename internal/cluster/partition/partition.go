@@ -20,6 +20,9 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
+// stateCacheBytes is the total size of the state caches of all partitions.
+const stateCacheBytes = 16 << 20
+
 // Options configures a partition. Callbacks must not wait for this partition. Feed, Deliver, OnJobsAvailable and
 // OnIdentityChange are optional and are called for durable batches only.
 type Options struct {
@@ -88,6 +91,7 @@ var ErrStopped = errors.New("the partition has stopped")
 type Partition struct {
 	opts       Options
 	engine     *engine.Engine
+	cache      *state.Cache
 	writer     *journal.Writer // owned by the processing loop
 	limiter    *limiter
 	queues     [numPriorities]chan *request
@@ -145,6 +149,7 @@ func Open(o Options) (*Partition, error) {
 			KeyFloor:             o.KeyFloor,
 			EventKinds:           o.EventKinds,
 		}),
+		cache:      state.NewCache(stateCacheBytes / int(max(o.Partitions, 1))),
 		limiter:    newLimiter(o.Lag),
 		commits:    make(chan *pendingCommit, pipelineDepth),
 		background: service.NewGroup(),

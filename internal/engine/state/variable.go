@@ -61,23 +61,23 @@ func (tx *Tx) PutVariable(scope int64, name string, v *Variable) {
 	tx.put(tx.variableKey(scope, name), v)
 }
 
-// EachVariable visits the local variables of a scope in name order until visit returns false.
+// EachVariable visits the local variables of a scope in name order until visit returns false. v and its values are
+// read-only, and valid only during the call.
 func (tx *Tx) EachVariable(scope int64, visit func(name string, v *Variable) bool) {
-	tx.scan(appendKey(tx.prefix(tableVariable), scope), func(k, value []byte) bool {
-		v := new(Variable)
-		mustDecode(value, v)
-		return visit(string(k[11:]), v)
+	var v Variable
+	tx.scan(tx.variableKey(scope, ""), func(k, value []byte) bool {
+		v = Variable{}
+		if err := codec.DecodeBorrowed(value, &v); err != nil {
+			panic(err)
+		}
+		return visit(string(k[groupIDLength:]), &v)
 	})
 }
 
 // DeleteVariables removes all variables of a scope.
 func (tx *Tx) DeleteVariables(scope int64) {
-	var names []string
-	tx.EachVariable(scope, func(name string, _ *Variable) bool {
-		names = append(names, name)
+	tx.scan(tx.variableKey(scope, ""), func(k, _ []byte) bool {
+		tx.delete(append(tx.key[:0], k...))
 		return true
 	})
-	for _, n := range names {
-		tx.delete(tx.variableKey(scope, n))
-	}
 }

@@ -237,8 +237,8 @@ func writeBody(w http.ResponseWriter, status int, contentType string, body []byt
 	return err
 }
 
-// maxPooledBuffer is the capacity in bytes up to which response buffers are reused.
-const maxPooledBuffer = 64 << 10
+// maxPooledBuffer is the capacity in bytes up to which response buffers are reused. It fits a typical job activation.
+const maxPooledBuffer = 512 << 10
 
 func (s *Server) getBuffer() *[]byte {
 	if b, ok := s.buffers.Get().(*[]byte); ok {

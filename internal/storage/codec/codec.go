@@ -18,6 +18,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 )
 
 // ErrCorrupt is wrapped by all errors from Decode.
@@ -30,6 +31,7 @@ type Fields interface{ Fields(*Codec) }
 type Codec struct {
 	buf     []byte
 	reading bool
+	borrows bool // see DecodeBorrowed
 	off     int
 	err     error
 	rewrite func(nested []byte) []byte // see EncodeRewritten
@@ -37,9 +39,19 @@ type Codec struct {
 
 // Append appends the encoding of v to dst and returns the extended slice.
 func Append(dst []byte, v Fields) []byte {
-	c := Codec{buf: dst}
-	v.Fields(&c)
+	c := codecs.Get().(*Codec)
+	defer c.release()
+	c.buf = dst
+	v.Fields(c)
 	return c.buf
+}
+
+// codecs avoids an allocation per value: a Codec escapes to the heap through the Fields interface.
+var codecs = sync.Pool{New: func() any { return new(Codec) }}
+
+func (c *Codec) release() {
+	*c = Codec{}
+	codecs.Put(c)
 }
 
 // Encode returns the encoding of v.
@@ -54,9 +66,16 @@ func EncodeRewritten(v Fields, rewrite func(nested []byte) []byte) []byte {
 }
 
 // Decode decodes data into v. v does not retain references to data.
-func Decode(data []byte, v Fields) error {
-	c := Codec{buf: data, reading: true}
-	v.Fields(&c)
+func Decode(data []byte, v Fields) error { return decode(data, v, false) }
+
+// DecodeBorrowed is like Decode, but byte slices in v may point into data.
+func DecodeBorrowed(data []byte, v Fields) error { return decode(data, v, true) }
+
+func decode(data []byte, v Fields, borrows bool) error {
+	c := codecs.Get().(*Codec)
+	defer c.release()
+	c.buf, c.reading, c.borrows = data, true, borrows
+	v.Fields(c)
 	if c.err != nil {
 		return fmt.Errorf("%w: %v at byte %d of %d", ErrCorrupt, c.err, c.off, len(data))
 	}
@@ -180,10 +199,13 @@ func (c *Codec) Bytes(v *[]byte) {
 		c.buf = binary.AppendUvarint(c.buf, uint64(len(*v)))
 		c.buf = append(c.buf, *v...)
 	} else if !c.done() {
-		if w := c.readPrefixed(); len(w) > 0 {
-			*v = append([]byte(nil), w...)
-		} else {
+		switch w := c.readPrefixed(); {
+		case len(w) == 0:
 			*v = nil
+		case c.borrows:
+			*v = slices.Clip(w)
+		default:
+			*v = slices.Clone(w)
 		}
 	}
 }

@@ -1,0 +1,85 @@
+package state
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+)
+
+// TestCacheMatchesStore runs the same random operations, also nested in scans, with and without a cache.
+func TestCacheMatchesStore(t *testing.T) {
+	for seed := range uint64(30) {
+		c := NewCache([]int{2000, 1 << 20}[seed%2])
+		if !slices.Equal(randomReads(seed, c.Wrap(NewMemory())), randomReads(seed, NewMemory())) {
+			t.Fatalf("seed %d: the cache changes the results of reads", seed)
+		}
+		size := 0
+		for _, g := range c.groups {
+			size += cacheOverhead
+			for _, r := range g.rows {
+				size += len(r.key) + len(r.value) + cacheOverhead
+			}
+		}
+		if size != c.bytes || size > c.limit {
+			t.Errorf("seed %d: the cache has %d bytes, counts %d and is limited to %d", seed, size, c.bytes, c.limit)
+		}
+	}
+}
+
+// randomReads performs random operations on kv and returns the results of the reads.
+func randomReads(seed uint64, kv KV) (reads []string) {
+	r, tx := rand.New(rand.NewPCG(seed, 1)), NewTx(kv, 1)
+	var operate func()
+	operate = func() {
+		key, name := 254+r.Int64N(3), []string{"", "a", "ab", "b"}[r.IntN(4)]
+		switch r.IntN(12) {
+		case 0, 1, 2:
+			size := r.IntN(20) + r.IntN(50)/49*maxGroupBytes
+			tx.PutVariable(key, name, &Variable{Key: r.Int64(), Value: make([]byte, size)})
+		case 3:
+			tx.DeleteVariables(key)
+			tx.DeclareNoVariables(key)
+		case 4:
+			tx.delete(tx.variableKey(key, name))
+		case 5, 6:
+			tx.EachVariable(key, func(name string, v *Variable) bool {
+				if r.IntN(3) == 0 {
+					operate()
+				}
+				reads = append(reads, fmt.Sprint(name, v.Key, len(v.Value)))
+				return r.IntN(8) > 0
+			})
+		case 7:
+			tx.PutProcess(&Process{Key: key, Parent: r.Int64()})
+		case 8:
+			tx.DeleteProcess(key)
+		default:
+			if v := tx.Variable(key, name); v != nil {
+				reads = append(reads, fmt.Sprint(v.Key))
+			}
+			reads = append(reads, fmt.Sprint(tx.Process(key)))
+		}
+	}
+	for range 1000 {
+		operate()
+	}
+	return reads
+}
+
+func TestCacheAnswersWithoutStore(t *testing.T) {
+	c := NewCache(1 << 20)
+	tx := NewTx(c.Wrap(NewMemory()), 1)
+	tx.PutProcess(&Process{Key: 1})
+	tx.DeclareNoVariables(1)
+	tx.PutVariable(1, "a", &Variable{})
+
+	tx, count := NewTx(c.Wrap(nil), 1), 0
+	tx.EachVariable(1, func(string, *Variable) bool { count++; return true })
+	if count != 1 || tx.Process(1) == nil || tx.Variable(1, "a") == nil || tx.Variable(1, "b") != nil {
+		t.Error("the cache does not return what was written")
+	}
+	if c.Reset(); NewTx(c.Wrap(NewMemory()), 1).Process(1) != nil {
+		t.Error("the cache has a row after Reset")
+	}
+}
