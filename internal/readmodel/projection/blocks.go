@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
-	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // BlockBits defines blocks: process instances whose keys differ only in this many low bits form one block, about a
@@ -18,10 +17,12 @@ import (
 // be the current definition of their process instance.
 const BlockBits = 14
 
-const createBlocks = `
-CREATE TABLE block (id INTEGER PRIMARY KEY, first_start INTEGER, last_start INTEGER, migrated INTEGER);
-CREATE TABLE block_element (block INTEGER, definition INTEGER, element INTEGER, active INTEGER, failed INTEGER,
-  completed INTEGER, terminated INTEGER, PRIMARY KEY (block, definition, element))` + sqlite.Clustered
+var (
+	blockTable = &TableSchema{Name: "block", KeyLength: 1, Columns: slices.Concat(
+		integers(Keep, "id"), integers(Min, "first_start"), integers(Max, "last_start"), integers(Keep, "migrated"))}
+	blockElementTable = &TableSchema{Name: "block_element", KeyLength: 3, Columns: slices.Concat(
+		integers(Keep, "block", "definition", "element"), integers(Sum, "active", "failed", "completed", "terminated"))}
+)
 
 // rebuildBlocks recomputes both tables from the instances.
 var rebuildBlocks = fmt.Sprintf(`
@@ -52,25 +53,29 @@ func (b blockCounts) add(at blockElement, state, incident, n int64) {
 
 // saveBlockCounts applies the collected changes and deletes the counts that have dropped to zero.
 func (w *writer) saveBlockCounts(ctx context.Context) error {
-	const upsert = `INSERT INTO block_element VALUES (?, ?, ?, ?, ?, ?, ?)` + sqlite.OnConflictUpdate + `
-		active = active + excluded.active, failed = failed + excluded.failed,
-		completed = completed + excluded.completed, terminated = terminated + excluded.terminated`
-	const deleteEmpty = `DELETE FROM block_element WHERE block = ? AND definition = ? AND element = ?
-		AND active + failed + completed + terminated = 0`
+	var values []any
+	var reduced []int64
 	for at, c := range w.blocks {
 		if c == (Count{}) {
 			continue
 		}
-		definition := w.interner.dict.elements[at.element].Definition
-		err := w.exec(ctx, upsert, at.block, definition, at.element, c.Active, c.Failed, c.Completed, c.Terminated)
-		if err == nil && c.All() < 0 {
-			err = w.exec(ctx, deleteEmpty, at.block, definition, at.element)
+		if at.element >= int64(len(w.interner.dict.elements)) { // interned by another node
+			if w.interner.lock(); w.interner.err != nil {
+				return w.interner.err
+			}
 		}
-		if err != nil {
-			return err
+		element, _ := w.interner.dict.Element(at.element)
+		values = append(values, at.block, element.Definition, at.element, c.Active, c.Failed, c.Completed, c.Terminated)
+		if c.All() < 0 {
+			reduced = append(reduced, at.block)
 		}
 	}
-	return nil
+	if err := w.db.Upsert(ctx, blockElementTable, values); err != nil {
+		return err
+	}
+	slices.Sort(reduced)
+	return w.execIn(ctx, "DELETE FROM block_element WHERE block IN ", slices.Compact(reduced),
+		" AND active + failed + completed + terminated = 0")
 }
 
 // extendBlocks widens the blocks' start time bounds to cover the written process instances and marks migrations.
@@ -86,12 +91,12 @@ func (w *writer) extendBlocks(ctx context.Context, instances *tableChanges) erro
 			blocks[p.Key>>BlockBits] = bounds{min(b.first, p.StartedAt), max(b.last, p.StartedAt)}
 		}
 	}
-	const upsert = `INSERT INTO block VALUES (?, ?, ?, 0)` + sqlite.OnConflictUpdate + `
-		first_start = min(first_start, excluded.first_start), last_start = max(last_start, excluded.last_start)`
+	var values []any
 	for id, b := range blocks {
-		if err := w.exec(ctx, upsert, id, b.first, b.last); err != nil {
-			return err
-		}
+		values = append(values, id, b.first, b.last, int64(0))
+	}
+	if err := w.db.Upsert(ctx, blockTable, values); err != nil {
+		return err
 	}
 	return w.execPerBlock(ctx, "UPDATE block SET migrated = 1 WHERE id = ?", instances.rewritten)
 }

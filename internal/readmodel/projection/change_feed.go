@@ -29,6 +29,13 @@ type Assignment struct {
 // Positions maps partitions to positions in their logs.
 type Positions map[int32]int64
 
+// raise sets each position to the larger of both.
+func (p Positions) raise(to Positions) {
+	for partition, position := range to {
+		p[partition] = max(p[partition], position)
+	}
+}
+
 // The change feed retains at most this many changes (2 MB) and transactions.
 const (
 	ChangeFeedCapacity  = 1 << 16
@@ -89,7 +96,7 @@ func (w *writer) recordDeletions(ctx context.Context, t *table, keys []int64) er
 	case t.kind == record.KindProcessInstance:
 		instance = "key"
 	}
-	for chunk := range slices.Chunk(keys, rowsPerStatement) {
+	for chunk := range slices.Chunk(keys, w.chunkSize) {
 		err := w.queryIn(ctx, "SELECT key, ifnull("+owner+", 0), ifnull("+instance+", 0) FROM "+t.Table+" WHERE key IN ",
 			chunk, "", func(scan func(...any) error) error {
 				c := Change{Kind: t.kind, Deleted: true}
@@ -105,10 +112,10 @@ func (w *writer) recordDeletions(ctx context.Context, t *table, keys []int64) er
 }
 
 // publish makes the changes of a committed transaction visible and evicts the oldest transactions.
-func (f *changeFeed) publish(reached Positions) {
+func (f *changeFeed) publish(changes []Change, reached Positions) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	for _, c := range f.pending {
+	for _, c := range changes {
 		if len(f.ring) < ChangeFeedCapacity {
 			f.ring = append(f.ring, c)
 		} else {
@@ -116,13 +123,12 @@ func (f *changeFeed) publish(reached Positions) {
 		}
 		f.count++
 	}
-	f.transactions = append(f.transactions, feedTransaction{f.count - int64(len(f.pending)), f.count, reached})
-	f.pending = f.pending[:0]
-	maps.Copy(f.reached, reached)
+	f.transactions = append(f.transactions, feedTransaction{f.count - int64(len(changes)), f.count, maps.Clone(reached)})
+	f.reached.raise(reached)
 	old := 0
 	for old < len(f.transactions) &&
 		(f.count-f.transactions[old].begin > ChangeFeedCapacity || len(f.transactions)-old > maxFeedTransactions) {
-		maps.Copy(f.evicted, f.transactions[old].reached)
+		f.evicted.raise(f.transactions[old].reached)
 		old++
 	}
 	f.transactions = f.transactions[old:]
@@ -157,7 +163,7 @@ func (s *Store) Changes(after Positions, into []Change) (n int, upTo Positions, 
 			into[n] = f.ring[i%ChangeFeedCapacity]
 			n++
 		}
-		maps.Copy(upTo, t.reached)
+		upTo.raise(t.reached)
 	}
 	return n, upTo, false
 }

@@ -39,7 +39,7 @@ func (s *Store) scheduleCheckpoint(rows int64) {
 	c := &s.checkpoints
 	c.rows += rows
 	switch {
-	case s.closed || c.running:
+	case s.closed || c.running || s.IsShared():
 	case c.rows >= checkpointRows:
 		s.beginCheckpoint()
 	case c.timer == nil:
@@ -77,6 +77,9 @@ func (s *Store) beginCheckpoint() {
 
 // Checkpoint makes all committed transactions durable and advances Durable. The store also calls it periodically.
 func (s *Store) Checkpoint(ctx context.Context) error {
+	if s.IsShared() {
+		return nil // every commit is durable
+	}
 	s.mu.Lock()
 	positions := maps.Clone(s.projected)
 	s.mu.Unlock()
@@ -113,7 +116,7 @@ func (s *Store) syncWAL() error {
 
 // finalCheckpoint syncs and truncates the WAL. The writer goroutine must have exited.
 func (s *Store) finalCheckpoint(ctx context.Context) error {
-	if s.temporary != nil {
+	if s.temporary != nil || s.IsShared() {
 		return nil
 	}
 	if err := s.syncWAL(); err != nil {
@@ -127,7 +130,12 @@ func (s *Store) finalCheckpoint(ctx context.Context) error {
 
 // withWriter runs do on the writer's connection, between two transactions.
 func (s *Store) withWriter(ctx context.Context, do func(context.Context, *writer) error) error {
-	j := writerTask{do: do, done: make(chan error, 1)}
+	j := writerTask{ctx: s.writeContext, do: do, done: make(chan error, 1)}
+	if s.IsShared() { // the database may hang, so the caller and Close can interrupt the task
+		var cancel context.CancelFunc
+		j.ctx, cancel = s.background.WithStop(ctx)
+		defer cancel()
+	}
 	select {
 	case s.tasks <- j:
 	case <-s.stopped:

@@ -7,6 +7,7 @@ import (
 )
 
 func TestFailedCheckpointIsRetriedWithoutAWrite(t *testing.T) {
+	requireSQLite(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := open(t, Options{Dir: t.TempDir()})
 		created, _ := oneTaskInstance(firstKey + 20)

@@ -12,7 +12,7 @@ import (
 )
 
 func TestFeedBlocksWhileTheQueueIsFull(t *testing.T) {
-	s, err := Open(Options{QueueBytes: 1000, Linger: -1})
+	s, err := openStore(t, Options{QueueBytes: 1000, Linger: -1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,6 +47,9 @@ func TestFeedBlocksWhileTheQueueIsFull(t *testing.T) {
 	}
 	if _, err := s.DeleteExpired(context.Background(), 1); !errors.Is(err, ErrClosed) {
 		t.Errorf("DeleteExpired after Close: %v", err)
+	}
+	if s.IsShared() {
+		return
 	}
 	if _, err := os.Stat(s.temporary.path); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("the temporary directory still exists: %v", err)
@@ -132,6 +135,7 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 // A copy of the database and its WAL, taken while the store is open, simulates a crash. The copy must contain exactly
 // the batches up to its position.
 func TestCrashedStoreMatchesItsPosition(t *testing.T) {
+	requireSQLite(t)
 	dir := t.TempDir()
 	s := open(t, Options{Dir: dir, Linger: -1})
 	for i := int64(1); i <= 50; i++ {
@@ -159,7 +163,7 @@ func TestCrashedStoreMatchesItsPosition(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		found, err := Open(Options{Dir: crashed, Linger: -1})
+		found, err := openStore(t, Options{Dir: crashed, Linger: -1})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -186,6 +190,7 @@ func TestCrashedStoreMatchesItsPosition(t *testing.T) {
 }
 
 func TestDeleteExpiredShrinksTheFile(t *testing.T) {
+	requireSQLite(t)
 	s := open(t, Options{Dir: t.TempDir()})
 	var records []record.Record
 	for i := int64(1); i <= 2000; i++ {

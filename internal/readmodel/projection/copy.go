@@ -11,6 +11,9 @@ import (
 // Copy writes a consistent snapshot of the read model, including its positions, to a new file. It does not block
 // writes.
 func (s *Store) Copy(ctx context.Context, file string) error {
+	if s.IsShared() {
+		return errNoFile
+	}
 	if err := createPrivateFile(file); err != nil {
 		return err
 	}

@@ -3,7 +3,6 @@ package projection
 import (
 	"bytes"
 	"context"
-	"database/sql"
 	"encoding/binary"
 	"fmt"
 	"slices"
@@ -99,10 +98,15 @@ func (t *counters) add(by Dimension, number, state, incident, n int64) {
 
 // save stores the transaction's deltas, or compacts all rows into one.
 func (t *counters) save(ctx context.Context, w *writer) error {
-	t.row = t.row[:0]
 	for by := range t.touched {
 		slices.Sort(t.touched[by])
 		t.touched[by] = slices.Compact(t.touched[by])
+	}
+	if w.isShared {
+		return t.saveShared(ctx, w.db)
+	}
+	t.row = t.row[:0]
+	for by := range t.touched {
 		t.row = appendCounts(t.row, t.added[by], t.touched[by])
 	}
 	if len(t.row) == int(dimensionCount) { // only empty lists
@@ -186,9 +190,9 @@ func appendCounts(dst []byte, counts []Count, indexes []int64) []byte {
 
 // load reads the stored counters. If there are none, it counts the rows.
 func (t *counters) load(ctx context.Context, w *writer) error {
-	err := forEachRow(ctx, w.conn, "SELECT id, changes FROM tally ORDER BY id", func(rows *sql.Rows) error {
+	err := w.db.Query(ctx, "SELECT id, changes FROM tally ORDER BY id", nil, func(scan func(...any) error) error {
 		var row []byte
-		if err := rows.Scan(&t.sequence, &row); err != nil {
+		if err := scan(&t.sequence, &row); err != nil {
 			return err
 		}
 		if t.totalsBytes == 0 {
@@ -202,7 +206,7 @@ func (t *counters) load(ctx context.Context, w *writer) error {
 	if err != nil || t.sequence > 0 {
 		return err
 	}
-	return w.transaction(ctx, func() {}, func() error { return w.recountAll(ctx) })
+	return w.transaction(ctx, CursorMove{}, w.recountAll)
 }
 
 // decode adds the counts in a stored row to the current deltas.
@@ -223,9 +227,7 @@ func (t *counters) decode(row []byte) error {
 			for i := range stored {
 				n[i], err = binary.ReadVarint(r)
 			}
-			t.grow(by, int64(number))
-			t.touched[by] = append(t.touched[by], int64(number))
-			t.added[by][number].add(Count{n[0], n[1], n[2], n[3], n[4]})
+			t.addCount(by, int64(number), Count{n[0], n[1], n[2], n[3], n[4]})
 		}
 		if err != nil {
 			return fmt.Errorf("the read model's counts are damaged: %w", err)
@@ -254,6 +256,13 @@ func (w *writer) recountAll(ctx context.Context) error {
 		}
 	}
 	return w.exec(ctx, rebuildBlocks)
+}
+
+// addCount adds a delta to a single counter.
+func (t *counters) addCount(by Dimension, number int64, delta Count) {
+	t.grow(by, number)
+	t.touched[by] = append(t.touched[by], number)
+	t.added[by][number].add(delta)
 }
 
 // grow extends the deltas of a dimension to include number.
@@ -320,7 +329,8 @@ func (c Counts) Sum(by Dimension, numbers []int64) (sum Count) {
 // snapshot whose last row has the same ID.
 func (c Counts) Sequence() int64 { return c.t.sequence }
 
-// Count calls read with the current counters. read must be fast, because it blocks the writer.
+// Count calls read with the current counters. read must be fast, because it blocks the writer. In a shared
+// store, the changes of other nodes appear with a delay of up to countersMaxAge.
 func (s *Store) Count(read func(Counts)) {
 	t := &s.writer.counters
 	t.mu.RLock()

@@ -14,7 +14,7 @@ import (
 func TestCountsEqualTheRows(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	dir := t.TempDir()
-	s, err := Open(Options{Dir: dir, Linger: -1})
+	s, err := openStore(t, Options{Dir: dir, Linger: -1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +76,7 @@ func TestCountsEqualTheRows(t *testing.T) {
 			if err := s.Close(); err != nil {
 				t.Fatal(err)
 			}
-			if s, err = Open(Options{Dir: dir, Linger: -1}); err != nil {
+			if s, err = openStore(t, Options{Dir: dir, Linger: -1}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -97,7 +97,7 @@ func TestCountsEqualTheRows(t *testing.T) {
 
 // All rows are deleted in the transaction that compacts the counters.
 func TestCompactionHandlesZeroCounts(t *testing.T) {
-	s, err := Open(Options{Linger: -1})
+	s, err := openStore(t, Options{Linger: -1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,9 +127,11 @@ func compareCounts(t *testing.T, s *Store) {
 		for _, c := range by {
 			want := map[int64]Count{}
 			table := tableOf[kind].Table
-			rows, err := s.Readers().Query("SELECT " + c.column + ", sum(state NOT IN (2, 3) AND has_incident = 0), " +
-				"sum(state NOT IN (2, 3) AND has_incident = 1), sum(state = 2), sum(state = 3), " +
-				"sum(state IS (SELECT id FROM text WHERE value = 'SUSPENDED')) FROM " + table + " GROUP BY 1")
+			rows, err := s.Readers().Query("SELECT " + c.column + `,
+				count(*) FILTER (WHERE state NOT IN (2, 3) AND has_incident = 0),
+				count(*) FILTER (WHERE state NOT IN (2, 3) AND has_incident = 1),
+				count(*) FILTER (WHERE state = 2), count(*) FILTER (WHERE state = 3),
+				count(*) FILTER (WHERE state = (SELECT id FROM text WHERE value = 'SUSPENDED')) FROM ` + table + " GROUP BY 1")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -152,6 +154,9 @@ func compareCounts(t *testing.T, s *Store) {
 					if got := counts.Of(c.by, number); got != want[number] {
 						t.Errorf("%s %s %d: counted %+v, there are %+v", table, c.column, number, got, want[number])
 					}
+				}
+				if s.IsShared() {
+					return
 				}
 				if last := count(t, s, "SELECT ifnull(max(id), 0) FROM tally"); last != counts.Sequence() {
 					t.Errorf("counts are at %d, the file at %d", counts.Sequence(), last)

@@ -4,26 +4,29 @@ import (
 	"context"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
-	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // A process definition or decision requirements that is deleted with its history stays readable while instances of it
 // remain. Until then its key waits in the table pending_deletion.
-const createPendingDeletions = "CREATE TABLE pending_deletion (key INTEGER PRIMARY KEY)"
+var pendingDeletionTable = &TableSchema{Name: "pending_deletion", KeyLength: 1, Columns: integers(Keep, "key")}
+
+// mayFreeDefinitions reports whether the changes request the deletion of a definition or remove instances from one.
+func (c *changes) mayFreeDefinitions() bool {
+	instances, decisions := &c.byKind[record.KindProcessInstance], &c.byKind[record.KindDecisionInstance]
+	return len(c.deletedDefinitions)+len(instances.deleted)+len(instances.rewritten)+len(decisions.deleted) > 0
+}
 
 // deleteDefinitions records the requested deletions and carries out those that the transaction has made possible.
 func (w *writer) deleteDefinitions(ctx context.Context) error {
-	c := &w.changes
-	for _, key := range c.deletedDefinitions {
-		if err := w.exec(ctx, sqlite.InsertIfAbsent("pending_deletion", "VALUES (?)"), key); err != nil {
+	if !w.changes.mayFreeDefinitions() {
+		return nil
+	}
+	for _, key := range w.changes.deletedDefinitions {
+		if err := w.db.Upsert(ctx, pendingDeletionTable, []any{key}); err != nil {
 			return err
 		}
 	}
-	instances, decisions := &c.byKind[record.KindProcessInstance], &c.byKind[record.KindDecisionInstance]
-	if len(c.deletedDefinitions)+len(instances.deleted)+len(instances.rewritten)+len(decisions.deleted) == 0 {
-		return nil
-	}
-	unused, err := w.selectKeys(ctx, selectUnusedDefinitions)
+	unused, err := w.findUnusedDefinitions(ctx)
 	for _, t := range []*table{ProcessDefinitions.table, DecisionRequirements.table} {
 		if err == nil {
 			err = w.recordDeletions(ctx, t, unused)
@@ -32,7 +35,7 @@ func (w *writer) deleteDefinitions(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return w.deleteUnusedDefinitions(ctx)
+	return w.removeDefinitions(ctx, unused)
 }
 
 const selectUnusedDefinitions = `SELECT key FROM pending_deletion p
@@ -41,12 +44,15 @@ const selectUnusedDefinitions = `SELECT key FROM pending_deletion p
 	AND NOT EXISTS (SELECT 1 FROM decision_definition d CROSS JOIN decision_instance t ON t.definition = d.key
 		WHERE d.requirements = p.key)`
 
-// deleteUnusedDefinitions deletes the pending definitions that have no instances, with the files that only they use.
-func (w *writer) deleteUnusedDefinitions(ctx context.Context) error {
-	keys, err := w.selectKeys(ctx, selectUnusedDefinitions)
-	if err != nil {
-		return err
-	}
+// findUnusedDefinitions returns the pending definitions that have no instances. It locks the dictionary, because two
+// nodes that delete the last instances concurrently would each still see those of the other.
+func (w *writer) findUnusedDefinitions(ctx context.Context) ([]int64, error) {
+	w.interner.lock()
+	return w.selectKeys(ctx, selectUnusedDefinitions)
+}
+
+// removeDefinitions deletes definitions with the files that only they use.
+func (w *writer) removeDefinitions(ctx context.Context, keys []int64) error {
 	for _, key := range keys {
 		for _, query := range []string{
 			`DELETE FROM resource WHERE key = (SELECT resource FROM process_definition d WHERE key = ? AND NOT EXISTS (

@@ -7,7 +7,7 @@ import (
 )
 
 func TestFileIsDeletedWithItsLastDefinition(t *testing.T) {
-	s, err := Open(Options{})
+	s, err := openStore(t, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,8 +17,9 @@ type Element struct {
 	Name       string
 }
 
-// Dictionary is an immutable snapshot of the interned values and their numbers. A number is published before any row
-// that contains it becomes visible. Number 0 stands for NULL, and unknown numbers resolve to zero values.
+// Dictionary is an immutable snapshot of the interned values and their numbers. Number 0 stands for NULL, and unknown
+// numbers resolve to zero values. A query can see rows with numbers that are newer than the snapshot it was planned
+// with, so a condition must list the numbers that it permits, never those that it excludes.
 type Dictionary struct {
 	texts       []string
 	processes   []Process
@@ -26,6 +27,10 @@ type Dictionary struct {
 	processOf   []int64 // the process number of each definition
 	elements    []Element
 	reverse     *reverseIndex
+
+	// The remaining fields are set only in a shared store.
+	state  dictionaryState
+	reload func(isComplete func(*Dictionary) bool) *Dictionary
 }
 
 // reverseIndex maps interned values to their numbers. All Dictionary snapshots share it, and each ignores numbers
@@ -56,44 +61,40 @@ func newReverseIndex() *reverseIndex {
 	}
 }
 
+// resolve returns the entry with a number. It loads the entry if another node has interned it since the snapshot.
+func resolve[T any](n *Dictionary, id int64, entries func(*Dictionary) []T) (entry T) {
+	if id >= int64(len(entries(n))) && n.reload != nil {
+		n = n.reload(func(newer *Dictionary) bool { return id < int64(len(entries(newer))) })
+	}
+	if n != nil && id > 0 && id < int64(len(entries(n))) {
+		entry = entries(n)[id]
+	}
+	return entry
+}
+
 // Text returns the interned string with the given number.
 func (n *Dictionary) Text(id int64) string {
-	if id <= 0 || id >= int64(len(n.texts)) {
-		return ""
-	}
-	return n.texts[id]
+	return resolve(n, id, func(n *Dictionary) []string { return n.texts })
 }
 
 // Process returns the process with the given number.
 func (n *Dictionary) Process(id int64) Process {
-	if id <= 0 || id >= int64(len(n.processes)) {
-		return Process{}
-	}
-	return n.processes[id]
+	return resolve(n, id, func(n *Dictionary) []Process { return n.processes })
 }
 
 // Definition returns the process definition with the given number.
 func (n *Dictionary) Definition(id int64) record.Definition {
-	if id <= 0 || id >= int64(len(n.definitions)) {
-		return record.Definition{}
-	}
-	return n.definitions[id]
+	return resolve(n, id, func(n *Dictionary) []record.Definition { return n.definitions })
 }
 
 // ProcessOf returns the process number for a definition number, or 0 if it is unknown.
 func (n *Dictionary) ProcessOf(definition int64) int64 {
-	if definition <= 0 || definition >= int64(len(n.processOf)) {
-		return 0
-	}
-	return n.processOf[definition]
+	return resolve(n, definition, func(n *Dictionary) []int64 { return n.processOf })
 }
 
 // Element returns the element with the given number, and its process definition.
 func (n *Dictionary) Element(id int64) (Element, record.Definition) {
-	if id <= 0 || id >= int64(len(n.elements)) {
-		return Element{}, record.Definition{}
-	}
-	e := n.elements[id]
+	e := resolve(n, id, func(n *Dictionary) []Element { return n.elements })
 	return e, n.Definition(e.Definition)
 }
 

@@ -10,6 +10,7 @@ import (
 // Each job has a unique type, and most jobs expire. After reopening, the unused types must be gone and each remaining
 // job must still have its type.
 func TestOpenDeletesUnusedStrings(t *testing.T) {
+	requireSQLite(t)
 	many := stringCompactionThreshold
 	stringCompactionThreshold = 100
 	defer func() { stringCompactionThreshold = many }()

@@ -1,5 +1,5 @@
 // Package projection maintains the read model: it turns the durable records of all partitions into rows of a SQLite
-// database. Package search queries these rows, using the table descriptions that this package exports.
+// file or a shared database. Package search queries these rows, using the table descriptions that this package exports.
 //
 // A partition calls Feed with each batch after syncing it, and does not wait for the write. One goroutine takes the
 // queued batches and keeps only the last record of each entity, so a short-lived instance is written once. It commits
@@ -14,6 +14,12 @@
 //   - No batch is dropped. If a write fails, the batches stay queued and are retried, Err returns the cause, and Feed
 //     blocks once the queue is full.
 //   - The instance counters (counters.go) always match the rows.
+//
+// # Shared stores
+//
+// With a Backend, each node has a Store that writes the partitions it has acquired (shared*.go). A transaction starts
+// with a compare-and-swap of its partitions' positions, called cursors. That keeps the first invariant when two nodes
+// write the same batches, or when the outcome of a commit is unknown. An entity's row is written by one partition only.
 //
 // # Tables
 //

@@ -15,6 +15,9 @@ func damagedError(file string, cause error) error {
 // Diagnose adds the cause and the remedy to a query's error. If the error shows corruption, Err returns it from then
 // on.
 func (s *Store) Diagnose(err error) error {
+	if s.IsShared() {
+		return err
+	}
 	err = diagnose(s.file, err)
 	if errors.Is(err, ErrDamaged) {
 		s.mu.Lock()

@@ -29,11 +29,16 @@ func (i index) ddl(table string) string {
 	if i.where == "" {
 		return s
 	}
+	return s + " WHERE " + i.condition()
+}
+
+// condition returns the condition of a partial index with numbers instead of seeded strings.
+func (i index) condition() string {
 	where := strings.Fields(i.where)
 	for w, word := range where {
 		if id, ok := SeededText(word); ok {
 			where[w] = fmt.Sprint(id)
 		}
 	}
-	return s + " WHERE " + strings.Join(where, " ")
+	return strings.Join(where, " ")
 }

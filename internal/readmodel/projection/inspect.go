@@ -2,7 +2,6 @@ package projection
 
 import (
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -41,7 +40,7 @@ func Inspect(ctx context.Context, dir string) (_ *Summary, err error) {
 	if err := sqlite.CheckPagesAndIndexes(ctx, conn); err != nil {
 		return nil, err
 	}
-	s := &Summary{Positions: Positions{}, Running: map[int64]struct{}{}}
+	s := &Summary{Running: map[int64]struct{}{}}
 	if err := conn.QueryRowContext(ctx, "SELECT id FROM cluster").Scan(&s.Cluster); err != nil {
 		return nil, err
 	}
@@ -49,22 +48,18 @@ func Inspect(ctx context.Context, dir string) (_ *Summary, err error) {
 		&s.Ended); err != nil {
 		return nil, err
 	}
-	err = forEachRow(ctx, conn, "SELECT key FROM process_instance WHERE ended_at IS NULL", func(rows *sql.Rows) error {
+	const selectRunning = "SELECT key FROM process_instance WHERE ended_at IS NULL"
+	err = queryOn(conn)(ctx, selectRunning, nil, func(scan func(...any) error) error {
 		var key int64
-		err := rows.Scan(&key)
+		err := scan(&key)
 		s.Running[key] = struct{}{}
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	return s, forEachRow(ctx, conn, "SELECT partition, position FROM position", func(rows *sql.Rows) error {
-		var partition int32
-		var position int64
-		err := rows.Scan(&partition, &position)
-		s.Positions[partition] = position
-		return err
-	})
+	s.Positions, err = readPositions(ctx, conn)
+	return s, err
 }
 
 // Apply updates the summary with records that follow its positions.

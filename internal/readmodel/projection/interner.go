@@ -2,29 +2,61 @@ package projection
 
 import (
 	"context"
-	"database/sql"
 	"fmt"
+	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
+// dictionaryTables describes the stored dictionary. SQLite creates these tables with createBaseTables.
+var dictionaryTables = []*TableSchema{
+	{Name: "text", KeyLength: 1, Columns: slices.Concat(integers(Keep, "id"), texts("value")),
+		Indexes: []IndexSchema{{Name: "text_value", Columns: "value"}}},
+	{Name: "process", KeyLength: 1, Columns: slices.Concat(integers(Keep, "id"), texts("tenant", "process_id"))},
+	{Name: "definition", KeyLength: 1,
+		Columns: slices.Concat(integers(Keep, "id", "key", "process", "version"), texts("process_id", "name", "version_tag")),
+		Indexes: []IndexSchema{{Name: "definition_key", Columns: "key"}}},
+	{Name: "element", KeyLength: 1,
+		Columns: slices.Concat(integers(Keep, "id", "definition"), texts("element_id", "name")),
+		Indexes: []IndexSchema{
+			{Name: "element_definition", Columns: "definition"}, {Name: "element_id", Columns: "element_id"},
+		}},
+}
+
 // interner assigns numbers to strings, processes, definitions and elements within the writer's transaction.
 type interner struct {
-	exec  func(query string, args ...any) error
-	err   error // the first failed write; if set, the transaction must not commit
-	dict  Dictionary
-	dirty bool
+	db   Conn
+	dict Dictionary
 	*reverseIndex
-	bucket   int64 // the value index bucket for new variables
-	inBucket int
+	bucket    int64 // the value index bucket for new variables
+	inBucket  int
+	hasBucket bool
+
+	// The remaining fields belong to the current transaction.
+	ctx        context.Context
+	err        error // the first failure; if set, the transaction must not commit
+	dirty      bool
+	amendments int64 // the number of changes to existing entries
+	needsLock  bool
+}
+
+// begin prepares the interner for a transaction.
+func (in *interner) begin(ctx context.Context, isShared bool) {
+	in.ctx, in.err, in.dirty, in.amendments, in.needsLock = ctx, nil, false, 0, isShared
 }
 
 // variablesPerBucket bounds how many variables share a bucket of the value index; see entity_variable.go.
 const variablesPerBucket = 16384
 
 // load replaces the in-memory dictionary with the one in the database.
-func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
-	in.err, in.dirty, in.reverseIndex = nil, false, newReverseIndex()
+func (in *interner) load(ctx context.Context) error {
+	in.reset()
+	return in.loadNewEntries(ctx, in.db.Query)
+}
+
+// reset empties the in-memory dictionary.
+func (in *interner) reset() {
+	in.reverseIndex = newReverseIndex()
 	in.dict = Dictionary{
 		texts:       []string{""},
 		processes:   []Process{{}},
@@ -33,61 +65,37 @@ func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
 		elements:    []Element{{}},
 		reverse:     in.reverseIndex,
 	}
-	read := func(query string, scan func(*sql.Rows) error) {
-		if err == nil {
-			err = forEachRow(ctx, conn, query, scan)
+}
+
+// loadNewEntries appends the stored entries that are not in memory. Numbers have no gaps.
+func (in *interner) loadNewEntries(ctx context.Context, query queryFunc) (err error) {
+	read := func(source string, from int, add func(), dest ...any) {
+		if err != nil {
+			return
 		}
-	}
-	read("SELECT value FROM text ORDER BY id", func(rows *sql.Rows) error {
-		var value string
-		err := rows.Scan(&value)
-		in.addString(value)
-		return err
-	})
-	read("SELECT ifnull(tenant, ''), ifnull(process_id, '') FROM process ORDER BY id", func(rows *sql.Rows) error {
-		var p Process
-		err := rows.Scan(&p.Tenant, &p.ID)
-		in.addProcess(p)
-		return err
-	})
-	read("SELECT key, ifnull(process_id, ''), ifnull(name, ''), version, ifnull(version_tag, ''), ifnull(process, 0) "+
-		"FROM definition ORDER BY id", func(rows *sql.Rows) error {
-		var d record.Definition
-		var process int64
-		err := rows.Scan(&d.Key, &d.ID, &d.Name, &d.Version, &d.VersionTag, &process)
-		in.addDefinition(d, process)
-		return err
-	})
-	read("SELECT definition, ifnull(element_id, ''), ifnull(name, '') FROM element ORDER BY id",
-		func(rows *sql.Rows) error {
-			var e Element
-			err := rows.Scan(&e.Definition, &e.ID, &e.Name)
-			in.addElement(e)
+		err = query(ctx, "SELECT "+source+" WHERE id >= ? ORDER BY id", []any{from}, func(scan func(...any) error) error {
+			err := scan(dest...)
+			add()
 			return err
 		})
-	read("SELECT ifnull(max(bucket), 0) FROM variable", func(rows *sql.Rows) error { return rows.Scan(&in.bucket) })
-	if err == nil {
-		err = conn.QueryRowContext(ctx, "SELECT count(*) FROM variable WHERE bucket = ?", in.bucket).Scan(&in.inBucket)
 	}
+	var value string
+	read("value FROM text", len(in.dict.texts), func() { in.addString(value) }, &value)
+	var p Process
+	read("ifnull(tenant, ''), ifnull(process_id, '') FROM process",
+		len(in.dict.processes), func() { in.addProcess(p) }, &p.Tenant, &p.ID)
+	var d record.Definition
+	var process int64
+	read("key, ifnull(process_id, ''), ifnull(name, ''), version, ifnull(version_tag, ''), ifnull(process, 0) "+
+		"FROM definition", len(in.dict.definitions), func() { in.addDefinition(d, process) },
+		&d.Key, &d.ID, &d.Name, &d.Version, &d.VersionTag, &process)
+	var e Element
+	read("definition, ifnull(element_id, ''), ifnull(name, '') FROM element",
+		len(in.dict.elements), func() { in.addElement(e) }, &e.Definition, &e.ID, &e.Name)
 	if err != nil {
 		return fmt.Errorf("cannot read the read model's dictionaries: %w", err)
 	}
 	return nil
-}
-
-// forEachRow runs a query and calls scan for each row.
-func forEachRow(ctx context.Context, conn *sql.Conn, query string, scan func(*sql.Rows) error) error {
-	rows, err := conn.QueryContext(ctx, query)
-	if err != nil {
-		return err
-	}
-	defer rows.Close()
-	for rows.Next() {
-		if err := scan(rows); err != nil {
-			return err
-		}
-	}
-	return rows.Err()
 }
 
 func (in *interner) addString(s string) (number int64) {
@@ -129,7 +137,7 @@ func (in *interner) addElement(e Element) (number int64) {
 func (in *interner) write(query string, args ...any) {
 	in.dirty = true
 	if in.err == nil {
-		in.err = in.exec(query, args...)
+		in.err = in.db.Exec(in.ctx, query, args...)
 	}
 }
 
@@ -139,6 +147,9 @@ func (in *interner) internString(s string) any {
 		return nil
 	}
 	id, ok := in.texts[s]
+	if !ok && in.lock() {
+		id, ok = in.texts[s]
+	}
 	if !ok {
 		id = in.addString(s)
 		in.write("INSERT INTO text VALUES (?, ?)", id, s)
@@ -149,6 +160,9 @@ func (in *interner) internString(s string) any {
 // internProcess returns the number of a process.
 func (in *interner) internProcess(p Process) int64 {
 	id, ok := in.processes[p]
+	if !ok && in.lock() {
+		id, ok = in.processes[p]
+	}
 	if !ok {
 		id = in.addProcess(p)
 		in.write("INSERT INTO process VALUES (?, ?, ?)", id, nullIfEmpty(p.Tenant), nullIfEmpty(p.ID))
@@ -159,6 +173,9 @@ func (in *interner) internProcess(p Process) int64 {
 // internDefinition returns the number of a process definition. It fills in properties that earlier records lacked.
 func (in *interner) internDefinition(d record.Definition, process int64) int64 {
 	id, ok := in.definitions[d.Key]
+	if !ok && in.lock() {
+		id, ok = in.definitions[d.Key]
+	}
 	if !ok {
 		id = in.addDefinition(d, process)
 		in.write(
@@ -171,6 +188,10 @@ func (in *interner) internDefinition(d record.Definition, process int64) int64 {
 		(known.VersionTag != "" || d.VersionTag == "") {
 		return id
 	}
+	if in.lock() {
+		return in.internDefinition(d, process)
+	}
+	in.amendments++
 	if d.Version == 0 {
 		d.Version = known.Version
 	}
@@ -195,12 +216,17 @@ func (in *interner) internElement(d record.Definition, process int64, id, name s
 	}
 	ref := elementRef{in.internDefinition(d, process), id}
 	n, ok := in.elements[ref]
+	gainsName := ok && name != "" && in.dict.elements[n].Name == ""
+	if (!ok || gainsName) && in.lock() {
+		return in.internElement(d, process, id, name)
+	}
 	if !ok {
 		n = in.addElement(Element{Definition: ref.definition, ID: id, Name: name})
 		in.write("INSERT INTO element VALUES (?, ?, ?, ?)", n, ref.definition, nullIfEmpty(id), nullIfEmpty(name))
 		return n
 	}
-	if known := in.dict.elements[n]; name != "" && known.Name == "" {
+	if known := in.dict.elements[n]; gainsName {
+		in.amendments++
 		known.Name = name
 		in.dict.elements = append([]Element(nil), in.dict.elements...)
 		in.dict.elements[n] = known
@@ -209,8 +235,16 @@ func (in *interner) internElement(d record.Definition, process int64, id, name s
 	return n
 }
 
-// nextBucket returns the value index bucket for one more variable.
+const selectLastBucket = `SELECT ifnull(max(bucket), 0), count(*) FROM variable
+	WHERE bucket = (SELECT max(bucket) FROM variable)`
+
+// nextBucket returns the value index bucket for one more variable. Nodes count independently, so in a shared database
+// each of them can add variablesPerBucket variables to a bucket.
 func (in *interner) nextBucket() int64 {
+	if !in.hasBucket && in.err == nil {
+		in.hasBucket = true
+		in.err = in.db.Query(in.ctx, selectLastBucket, nil, scanInto(&in.bucket, &in.inBucket))
+	}
 	if in.inBucket >= variablesPerBucket {
 		in.bucket++
 		in.inBucket = 0

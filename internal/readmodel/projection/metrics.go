@@ -1,12 +1,13 @@
 package projection
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
-	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Metrics are aggregated per minute, hour and day, so any window can be computed from a few rows. Minutes are retained
@@ -26,25 +27,25 @@ const (
 	maxAssignee   = 256   // the leading bytes that distinguish assignees
 )
 
-// metricTables maps the metric tables to their columns. A job_metric row without a tenant marks its slice incomplete.
-var metricTables = map[string]string{
-	"job_metric": "span INTEGER, slice INTEGER, type TEXT, worker TEXT, tenant TEXT, created INTEGER, completed " +
-		"INTEGER, failed INTEGER, " +
-		"created_at INTEGER, completed_at INTEGER, failed_at INTEGER, PRIMARY KEY (span, slice, type, worker, tenant)",
-	"usage_metric": "span INTEGER, slice INTEGER, assignee TEXT, tenant TEXT, process_instances INTEGER, " +
-		"decision_instances INTEGER, " +
-		"PRIMARY KEY (span, slice, assignee, tenant)",
-}
+// The metric tables. A job_metric row without a tenant marks its slice incomplete.
+var (
+	jobMetricTable = &TableSchema{Name: "job_metric", KeyLength: 5, IsSharded: true, Columns: slices.Concat(
+		integers(Keep, "span", "slice"), texts("type", "worker", "tenant"),
+		integers(Sum, "created", "completed", "failed"), integers(Max, "created_at", "completed_at", "failed_at"))}
+	usageMetricTable = &TableSchema{Name: "usage_metric", KeyLength: 4, IsSharded: true, Columns: slices.Concat(
+		integers(Keep, "span", "slice"), texts("assignee", "tenant"),
+		integers(Sum, "process_instances", "decision_instances"))}
+)
 
 // metrics accumulates the metrics of the current transaction.
 type metrics struct {
-	jobs  map[jobMetric]*jobCounts
-	usage map[usageMetric]*[2]int64 // process instances, decision instances
-	rows  map[int64]*sliceRows      // by Span.Minutes; kept across transactions
+	jobs   map[jobMetric]*jobCounts
+	usage  map[usageMetric]*[2]int64 // process instances, decision instances
+	slices map[int64]*sliceRows      // by Span.Minutes; kept across transactions
 }
 
 type jobMetric struct {
-	minute              int64
+	slice               int64 // a minute, until the metric is assigned to a span
 	tenant, typ, worker string
 }
 
@@ -52,16 +53,21 @@ type jobMetric struct {
 type jobCounts struct{ counts, last [3]int64 }
 
 type usageMetric struct {
-	minute           int64
+	slice            int64
 	tenant, assignee string // the entry without an assignee holds the instance counts
 }
 
-// sliceRows caches the row count of the most recently written time slice.
-type sliceRows struct{ slice, rows int64 }
+// sliceRows caches the keys of job_metric in the most recently written time slice. It lacks the keys that other nodes
+// have added since it was read, so MaxMetricRows is approximate in a shared database.
+type sliceRows struct {
+	slice int64
+	keys  map[jobMetric]bool
+}
 
 func (m *metrics) reset() {
 	if m.jobs == nil {
 		m.jobs, m.usage = map[jobMetric]*jobCounts{}, map[usageMetric]*[2]int64{}
+		m.slices = map[int64]*sliceRows{}
 	}
 	clear(m.jobs)
 	clear(m.usage)
@@ -73,7 +79,7 @@ func (m *metrics) add(r *record.Metrics) {
 	for _, j := range r.Jobs {
 		key := jobMetric{minute, j.TenantID, j.Type, j.Worker}
 		if len(j.Type) > MaxJobType || len(j.Worker) > MaxWorker {
-			key = jobMetric{minute: minute}
+			key = jobMetric{slice: minute}
 		}
 		c := m.jobs[key]
 		if c == nil {
@@ -101,98 +107,81 @@ func (m *metrics) add(r *record.Metrics) {
 	}
 }
 
-const (
-	updateJobMetric = "UPDATE job_metric SET created = created + ?, completed = completed + ?, failed = failed + ?, " +
-		"created_at = max(created_at, ?), " +
-		"completed_at = max(completed_at, ?), failed_at = max(failed_at, ?) WHERE span = ? AND slice = ? AND type = ? AND " +
-		"worker = ? AND tenant = ?"
-	insertJobMetric = "INSERT INTO job_metric (created, completed, failed, created_at, completed_at, failed_at, " +
-		"span, slice, type, worker, tenant) VALUES (?,?,?,?,?,?,?,?,?,?,?)"
-	upsertUsageMetric = "INSERT INTO usage_metric VALUES (?,?,?,?,?,?)" + sqlite.OnConflictUpdate +
-		"process_instances = process_instances + excluded.process_instances, " +
-		"decision_instances = decision_instances + excluded.decision_instances"
-)
-
 // write adds the accumulated metrics to the rows of every span.
 func (m *metrics) write(ctx context.Context, w *writer) error {
+	var jobValues, usageValues []any
 	for _, span := range Spans {
-		for key, c := range m.jobs {
-			if err := m.writeJobs(ctx, w, span, key, c); err != nil {
-				return err
-			}
-		}
-		for key, c := range m.usage {
-			if err := w.exec(ctx, upsertUsageMetric, span.Minutes, key.minute/span.Minutes, key.assignee, key.tenant, c[0],
-				c[1]); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// writeJobs adds counts to one job_metric row, or to the overflow row if the time slice is full.
-func (m *metrics) writeJobs(ctx context.Context, w *writer, span Span, key jobMetric, c *jobCounts) error {
-	slice := key.minute / span.Minutes
-	args := []any{c.counts[0], c.counts[1], c.counts[2], c.last[0], c.last[1], c.last[2], span.Minutes, slice, key.typ,
-		key.worker, key.tenant}
-	if added, err := w.execAffectsRows(ctx, updateJobMetric, args...); added || err != nil {
-		return err
-	}
-	current, err := m.openSlice(ctx, w, span, slice)
-	if err != nil {
-		return err
-	}
-	if current.rows >= MaxMetricRows && key != (jobMetric{minute: key.minute}) {
-		return m.writeJobs(ctx, w, span, jobMetric{minute: key.minute}, c)
-	}
-	current.rows++
-	return w.exec(ctx, insertJobMetric, args...)
-}
-
-// openSlice returns the row count of a time slice. If the slice is new, it deletes the expired slices.
-func (m *metrics) openSlice(ctx context.Context, w *writer, span Span, slice int64) (*sliceRows, error) {
-	current := m.rows[span.Minutes]
-	if current != nil && current.slice == slice {
-		return current, nil
-	}
-	current = &sliceRows{slice: slice}
-	if err := w.conn.QueryRowContext(ctx, "SELECT count(*) FROM job_metric WHERE span = ? AND slice = ?", span.Minutes,
-		slice).Scan(&current.rows); err != nil {
-		return nil, fmt.Errorf("cannot count the rows of a time slice: %w", err)
-	}
-	if m.rows == nil {
-		m.rows = map[int64]*sliceRows{}
-	}
-	m.rows[span.Minutes] = current
-	if span.Retained == 0 || current.rows > 0 {
-		return current, nil
-	}
-	for _, table := range []string{"job_metric", "usage_metric"} {
-		err := w.exec(ctx, "DELETE FROM "+table+" WHERE span = ? AND slice <= ?", span.Minutes, slice-span.Retained)
+		jobs, err := m.jobsBySlice(ctx, w, span)
 		if err != nil {
-			return current, err
+			return err
+		}
+		for key, c := range jobs {
+			jobValues = append(jobValues, span.Minutes, key.slice, key.typ, key.worker, key.tenant,
+				c.counts[0], c.counts[1], c.counts[2], c.last[0], c.last[1], c.last[2])
+		}
+		usage := map[usageMetric][2]int64{}
+		for key, c := range m.usage {
+			key.slice /= span.Minutes
+			usage[key] = [2]int64{usage[key][0] + c[0], usage[key][1] + c[1]}
+		}
+		for key, c := range usage {
+			usageValues = append(usageValues, span.Minutes, key.slice, key.assignee, key.tenant, c[0], c[1])
 		}
 	}
-	return current, nil
-}
-
-// purgeMetrics deletes all metrics.
-func (w *writer) purgeMetrics(ctx context.Context) error {
-	clear(w.changes.metrics.rows)
-	var errs []error
-	for name := range metricTables {
-		errs = append(errs, w.exec(ctx, "DELETE FROM "+name))
+	if err := w.db.Upsert(ctx, jobMetricTable, jobValues); err != nil {
+		return err
 	}
-	return errors.Join(errs...)
+	return w.db.Upsert(ctx, usageMetricTable, usageValues)
 }
 
-// createMetricTables returns the statements that create the missing metric tables.
-func createMetricTables(s *sqlite.Schema) (statements []string) {
-	for name, columns := range metricTables {
-		if s.Columns[name] == nil {
-			statements = append(statements, "CREATE TABLE "+name+" ("+columns+")"+sqlite.Clustered)
+// jobsBySlice adds up the job metrics for the time slices of a span. A full slice counts new keys in its overflow row.
+func (m *metrics) jobsBySlice(ctx context.Context, w *writer, span Span) (map[jobMetric]jobCounts, error) {
+	sums := map[jobMetric]jobCounts{}
+	byTime := func(a, b jobMetric) int { return cmp.Compare(a.slice, b.slice) }
+	for _, key := range slices.SortedFunc(maps.Keys(m.jobs), byTime) {
+		c := m.jobs[key]
+		key.slice /= span.Minutes
+		stored, err := m.openSlice(ctx, w, span, key.slice)
+		if err != nil {
+			return nil, err
+		}
+		if !stored[key] && len(stored) >= MaxMetricRows {
+			key = jobMetric{slice: key.slice}
+		}
+		sum := sums[key]
+		for i := range sum.counts {
+			sum.counts[i], sum.last[i] = sum.counts[i]+c.counts[i], max(sum.last[i], c.last[i])
+		}
+		sums[key], stored[key] = sum, true
+	}
+	return sums, nil
+}
+
+// openSlice returns the keys of job_metric in a time slice. If the slice is new, it deletes the expired slices.
+func (m *metrics) openSlice(ctx context.Context, w *writer, span Span, slice int64) (map[jobMetric]bool, error) {
+	if current := m.slices[span.Minutes]; current != nil && current.slice == slice {
+		return current.keys, nil
+	}
+	keys := map[jobMetric]bool{}
+	const query = "SELECT tenant, type, worker FROM job_metric WHERE span = ? AND slice = ?"
+	err := w.db.Query(ctx, query, []any{span.Minutes, slice}, func(scan func(...any) error) error {
+		key := jobMetric{slice: slice}
+		err := scan(&key.tenant, &key.typ, &key.worker)
+		keys[key] = true
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("cannot read the metrics of a time slice: %w", err)
+	}
+	m.slices[span.Minutes] = &sliceRows{slice, keys}
+	if span.Retained == 0 || len(keys) > 0 {
+		return keys, nil
+	}
+	for _, t := range []*TableSchema{jobMetricTable, usageMetricTable} {
+		err := w.exec(ctx, "DELETE FROM "+t.Name+" WHERE span = ? AND slice <= ?", span.Minutes, slice-span.Retained)
+		if err != nil {
+			return nil, err
 		}
 	}
-	return statements
+	return keys, nil
 }

@@ -26,11 +26,15 @@ func (s *Store) Feed(b Batch) error {
 	item := queuedBatch{Batch: b, bytes: estimateSize(b.Records)}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.queueBytes > 0 && s.queueBytes+item.bytes > s.queueLimit && !s.closed && !s.noBackpressure {
+	for s.queueBytes > 0 && s.queueBytes+item.bytes > s.queueLimit && !s.closed && !s.noBackpressure &&
+		s.owns(b.Partition) {
 		s.space.Wait()
 	}
 	if s.closed {
 		return ErrClosed
+	}
+	if !s.owns(b.Partition) {
+		return ErrNotAcquired
 	}
 	last := s.fed[b.Partition]
 	if b.Position <= last {
@@ -50,7 +54,7 @@ func (s *Store) Feed(b Batch) error {
 				b.Position, b.Partition, kind)
 		}
 	}
-	item.at = time.Now()
+	item.at, item.ownership = time.Now(), s.acquired[b.Partition]
 	s.fed[b.Partition] = b.Position
 	s.queue = append(s.queue, item)
 	s.queueBytes += item.bytes
@@ -87,9 +91,14 @@ func signal(c chan struct{}) {
 	}
 }
 
-// Wait blocks until queries see a partition's batches up to position. It fails with ctx's error or ErrClosed.
+// Wait blocks until queries see a partition's batches up to position. It fails with ctx's error, ErrClosed or
+// ErrNotAcquired.
 func (s *Store) Wait(ctx context.Context, partition int32, position int64) error {
 	s.mu.Lock()
+	if !s.owns(partition) {
+		s.mu.Unlock()
+		return s.stopCause()
+	}
 	if s.projected[partition] >= position {
 		s.mu.Unlock()
 		return nil
@@ -106,16 +115,28 @@ func (s *Store) Wait(ctx context.Context, partition int32, position int64) error
 		mark = new(watermark.Mark[int64])
 		s.waitMarks[partition] = mark
 	}
+	stop := s.stopped
+	if s.IsShared() {
+		stop = s.acquired[partition]
+	}
 	s.mu.Unlock()
 	signal(s.flushNow)
-	err := mark.Wait(ctx, position, s.stopped)
+	err := mark.Wait(ctx, position, stop)
 	if errors.Is(err, watermark.ErrStopped) {
-		return ErrClosed
+		return s.stopCause()
 	}
 	if err != nil {
 		return fmt.Errorf("read model: batch %d of partition %d is not visible yet: %w", position, partition, err)
 	}
 	return nil
+}
+
+// stopCause returns the reason why a partition's position no longer advances.
+func (s *Store) stopCause() error {
+	if s.background.IsStopping() {
+		return ErrClosed
+	}
+	return ErrNotAcquired
 }
 
 // Changed returns a channel that is closed when the next batches are committed or the store is closed.
@@ -128,19 +149,22 @@ func (s *Store) Changed() <-chan struct{} {
 // run is the main loop of the writer goroutine.
 func (s *Store) run() {
 	defer close(s.stopped)
-	ctx := context.Background()
+	ctx := s.writeContext
 	retry := time.NewTimer(0)
 	<-retry.C
 	for {
 		select {
 		case <-s.wake:
+			if s.IsShared() && s.Err() != nil {
+				continue // the retry timer is set, so a failing database is not called once per batch
+			}
 			s.awaitMoreBatches()
 			s.drain(ctx, retry)
 		case <-retry.C:
 			s.drain(ctx, retry)
 		case <-s.flushNow: // the awaited batch has not been fed yet
 		case j := <-s.tasks:
-			j.done <- j.do(ctx, s.writer)
+			j.done <- j.do(j.ctx, s.writer)
 		case <-s.background.Stopping():
 			s.drain(ctx, retry)
 			return
@@ -153,7 +177,7 @@ func (s *Store) drain(ctx context.Context, retry *time.Timer) {
 	for s.writeNext(ctx, retry) {
 		select {
 		case j := <-s.tasks:
-			j.done <- j.do(ctx, s.writer)
+			j.done <- j.do(j.ctx, s.writer)
 		default:
 		}
 		s.awaitMoreBatches() // under steady load, the queue is never empty
@@ -167,6 +191,9 @@ func (s *Store) awaitMoreBatches() {
 	linger := s.linger
 	if time.Since(s.lastWaitAt) < recentWaitWindow {
 		linger /= 50
+		if s.IsShared() {
+			linger = s.linger / 5 // a database server has a much higher cost per transaction
+		}
 	}
 	if s.waiting > 0 || len(s.queue) == 0 || s.hasFullTransaction(s.queueBytes) {
 		linger = 0
@@ -206,8 +233,8 @@ func (s *Store) hasFullTransaction(queueBytes int64) bool {
 	return queueBytes > min(300*maxTransactionRecords, s.queueLimit/2)
 }
 
-// dequeue removes and returns the batches for one transaction.
-func (s *Store) dequeue() []queuedBatch {
+// dequeue removes and returns the batches for one transaction, and their effect on the cursors.
+func (s *Store) dequeue() ([]queuedBatch, CursorMove) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	n, records := 0, 0
@@ -216,59 +243,86 @@ func (s *Store) dequeue() []queuedBatch {
 		n++
 	}
 	if n == 0 {
-		return nil
+		s.err = nil // Release may have dropped the batches that failed
+		return nil, CursorMove{}
 	}
 	s.oldest, s.inFlight = s.queue[0].at, n
 	taken := append([]queuedBatch(nil), s.queue[:n]...)
 	rest := copy(s.queue, s.queue[n:])
 	clear(s.queue[rest:])
 	s.queue = s.queue[:rest]
-	return taken
+	move := s.newMove()
+	for _, b := range taken {
+		move.From[b.Partition], move.To[b.Partition] = s.projected[b.Partition], b.Position
+	}
+	return taken, move
 }
 
-// writeNext writes one transaction and reports whether it did. After a failure it requeues the batches and sets the
-// retry timer.
+// writeNext writes one transaction and reports whether the positions advanced. After a failure it requeues the batches
+// and sets the retry timer.
 func (s *Store) writeNext(ctx context.Context, retry *time.Timer) bool {
-	taken := s.dequeue()
+	taken, move := s.dequeue()
 	if taken == nil {
 		return false
 	}
-	positions := Positions{}
-	s.writer.changes.reset()
+	w := s.writer
+	w.changes.reset()
 	var bytes int64
 	for _, b := range taken {
-		positions[b.Partition] = b.Position
 		bytes += b.bytes
 		for _, r := range b.Records {
-			_ = s.writer.changes.add(r) // Feed has refused kinds without a table
+			_ = w.changes.add(r) // Feed has refused kinds without a table
 		}
 	}
-	err := s.writer.transaction(ctx, s.publishDictionary, func() error { return s.writer.write(ctx, positions) })
-	if err == nil {
-		s.writer.changeFeed.publish(positions)
+	err := w.transaction(ctx, move, w.write)
+	if err == nil && w.interner.dict.state.version > s.Dictionary().state.version {
+		err = s.Refresh(ctx)
 	}
+	if err == nil {
+		w.changeFeed.publish(w.changeFeed.pending, move.To)
+	}
+	hasSkipped := err != nil && s.IsShared() && s.skipAppliedBatches(ctx, move.From)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.err, s.oldest, s.inFlight = nil, time.Time{}, 0
 	if err != nil {
-		s.err = fmt.Errorf("the read model cannot be written: %w", err)
 		s.queue = append(taken, s.queue...)
-		retry.Reset(retryDelay)
-		return false
+		s.dropObsoleteBatches()
+		if !hasSkipped {
+			s.err = fmt.Errorf("the read model cannot be written: %w", err)
+			retry.Reset(retryDelay)
+		}
+		return hasSkipped
 	}
-	s.rows.Add(int64(s.writer.changes.count))
+	s.rows.Add(int64(w.changes.count))
 	s.queueBytes -= bytes
+	s.advance(move.To)
+	s.scheduleCheckpoint(int64(w.changes.count))
+	return true
+}
+
+// advance records committed positions and wakes the callers of Wait and Feed. The caller must hold s.mu.
+func (s *Store) advance(positions Positions) {
 	for partition, position := range positions {
-		s.projected[partition] = position
+		if !s.owns(partition) || position < s.projected[partition] {
+			continue
+		}
+		s.projected[partition], s.fed[partition] = position, max(position, s.fed[partition])
 		if mark := s.waitMarks[partition]; mark != nil {
 			mark.Advance(position)
 		}
 	}
+	if s.IsShared() {
+		s.dropObsoleteBatches()
+	}
+	s.notifyChanged()
+	s.space.Broadcast()
+}
+
+// notifyChanged closes the channel that Changed has returned. The caller must hold s.mu.
+func (s *Store) notifyChanged() {
 	close(s.changed)
 	s.changed = make(chan struct{})
-	s.space.Broadcast()
-	s.scheduleCheckpoint(int64(s.writer.changes.count))
-	return true
 }
 
 // DisableBackpressure stops Feed from blocking on a full queue. Shutdown needs it, because a partition could otherwise
@@ -281,7 +335,7 @@ func (s *Store) DisableBackpressure() {
 }
 
 // Close writes the queued batches, makes them durable and closes the database. If it fails, the batches can still be
-// replayed from the partitions' logs.
+// replayed from the partitions' logs. A shared store stops writing after closeTimeout.
 func (s *Store) Close() error {
 	s.mu.Lock()
 	if s.closed {
@@ -291,18 +345,21 @@ func (s *Store) Close() error {
 	s.closed = true
 	s.space.Broadcast()
 	s.mu.Unlock()
+	defer time.AfterFunc(closeTimeout, s.abortWrites).Stop()
 	s.background.Stop()
 	s.background.Wait()
 	s.checkpoints.group.Wait()
 	s.mu.Lock()
 	err := s.err
-	close(s.changed)
-	s.changed = make(chan struct{})
+	s.notifyChanged()
 	s.mu.Unlock()
+	for partition := range s.Positions() {
+		s.Release(partition)
+	}
 	if err == nil {
 		err = s.finalCheckpoint(context.Background())
 	}
-	if closing := s.release(); err == nil {
+	if closing := s.closeDatabase(); err == nil {
 		err = closing
 	}
 	return err

@@ -48,20 +48,25 @@ var livenessColumns = []struct{ table, column, isLive string }{
 // entities, except those with keys above LastKey, which belong to a history that was rolled back. The store must not be
 // in use yet. An interrupted rebuild leaves no positions in the database and must be repeated.
 func (s *Store) Rebuild(ctx context.Context, partitions []Partition) (stats RebuildStats, err error) {
+	if s.IsShared() {
+		return stats, errNoFile
+	}
 	err = s.withWriter(ctx, func(ctx context.Context, w *writer) error {
-		r := rebuilder{s, w, &stats}
+		r := rebuilder{w, &stats}
 		if err := r.transaction(ctx, func() error { return r.mark(ctx, partitions) }); err != nil {
 			return err
 		}
-		if err := w.interner.load(ctx, w.conn); err != nil {
+		if err := w.interner.load(ctx); err != nil {
 			return err
 		}
+		positions := Positions{}
 		for _, p := range partitions {
+			positions[p.Number] = p.Position
 			if err := p.EmitState(func(records []record.Record) error { return r.writeRecords(ctx, records) }); err != nil {
 				return err
 			}
 		}
-		return r.transaction(ctx, func() error { return r.sweep(ctx, partitions) })
+		return w.transaction(ctx, CursorMove{To: positions}, r.sweep)
 	})
 	if err != nil {
 		return stats, fmt.Errorf("rebuild the read model: %w", diagnose(s.file, err))
@@ -78,13 +83,12 @@ func (s *Store) Rebuild(ctx context.Context, partitions []Partition) (stats Rebu
 
 // rebuilder holds the state of one Rebuild.
 type rebuilder struct {
-	*Store
 	w     *writer
 	stats *RebuildStats
 }
 
 func (r rebuilder) transaction(ctx context.Context, do func() error) error {
-	return r.w.transaction(ctx, r.publishDictionary, do)
+	return r.w.transaction(ctx, CursorMove{}, func(context.Context) error { return do() })
 }
 
 // mark flags all live rows as unconfirmed and deletes the rows with keys above the partitions' last keys.
@@ -125,19 +129,19 @@ func (r rebuilder) writeRecords(ctx context.Context, records []record.Record) er
 			}
 		}
 		r.stats.Records += int64(len(records))
-		return r.w.write(ctx, nil)
+		return r.w.write(ctx)
 	})
 }
 
-// sweep deletes unconfirmed and orphaned rows, recomputes the counters and stores the positions.
-func (r rebuilder) sweep(ctx context.Context, partitions []Partition) error {
+// sweep deletes unconfirmed and orphaned rows and recomputes the counters.
+func (r rebuilder) sweep(ctx context.Context) error {
+	const countUnconfirmed = "SELECT count(*) FROM process_instance WHERE ended_at = ?"
+	if err := r.w.db.Query(ctx, countUnconfirmed, []any{unconfirmed}, scanInto(&r.stats.Deleted)); err != nil {
+		return err
+	}
 	for _, l := range livenessColumns {
-		result, err := r.w.conn.ExecContext(ctx, fmt.Sprintf("DELETE FROM %s WHERE %s = %d", l.table, l.column, unconfirmed))
-		if err != nil {
+		if err := r.w.exec(ctx, fmt.Sprintf("DELETE FROM %s WHERE %s = %d", l.table, l.column, unconfirmed)); err != nil {
 			return err
-		}
-		if l.table == ProcessInstances.Table {
-			r.stats.Deleted, _ = result.RowsAffected()
 		}
 	}
 	for _, t := range instanceChildTables {
@@ -150,19 +154,14 @@ func (r rebuilder) sweep(ctx context.Context, partitions []Partition) error {
 		"(SELECT key FROM user_task) AND owner NOT IN (SELECT key FROM agent_instance)"); err != nil {
 		return err
 	}
-	if err := r.w.recountAll(ctx); err != nil {
-		return err
-	}
-	positions := Positions{}
-	for _, p := range partitions {
-		positions[p.Number] = p.Position
-	}
-	r.w.changes.reset()
-	return r.w.write(ctx, positions)
+	return r.w.recountAll(ctx)
 }
 
 // Check reads every page, unlike Open, and returns ErrDamaged if one is corrupt.
 func (s *Store) Check(ctx context.Context) error {
+	if s.IsShared() {
+		return errNoFile
+	}
 	return diagnose(s.file, sqlite.CheckPages(ctx, s.Readers()))
 }
 

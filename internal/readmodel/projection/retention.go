@@ -4,12 +4,17 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// instancesPerStep is the number of root instances that DeleteExpired deletes per transaction.
-const instancesPerStep = 500
+// DeleteExpired deletes at most this many root instances and element instances per transaction, but always whole
+// root instances.
+const (
+	instancesPerStep = 500
+	elementsPerStep  = 20_000
+)
 
 // pagesPerStep is the number of free pages that shrink releases at once, which takes about 10 ms.
 const pagesPerStep = 500
@@ -21,23 +26,24 @@ var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs
 
 // DeleteExpired deletes the root process instances that ended before a time in Unix milliseconds, with their child
 // instances and dependent rows. It uses small transactions and then shrinks the file. It returns the number of deleted
-// process instances.
+// process instances. A shared store deletes only those of its acquired partitions.
 func (s *Store) DeleteExpired(ctx context.Context, before int64) (removed int, err error) {
 	for {
-		n, more := 0, false
-		err := s.withWriter(ctx, func(ctx context.Context, w *writer) error {
-			return w.transaction(ctx, func() {}, func() (err error) {
-				n, more, err = w.deleteExpired(ctx, before)
-				return err
-			})
+		n := 0
+		err := s.maintain(ctx, func(ctx context.Context, w *writer, acquired []int64) (err error) {
+			n, err = w.deleteExpired(ctx, before, acquired)
+			return err
 		})
 		if err != nil {
 			return removed, fmt.Errorf("delete expired process instances: %w", err)
 		}
 		removed += n
-		if !more {
+		if n == 0 {
 			break
 		}
+	}
+	if s.IsShared() {
+		return removed, nil
 	}
 	return removed, s.shrink(ctx)
 }
@@ -48,7 +54,7 @@ func (s *Store) shrink(ctx context.Context) error {
 		done := false
 		err := s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 			var free, all int64
-			err := w.conn.QueryRowContext(ctx, sqlite.CountPages).Scan(&free, &all)
+			err := w.db.Query(ctx, sqlite.CountPages, nil, scanInto(&free, &all))
 			if done = err != nil || free*100 < all || free >= last; done {
 				return err
 			}
@@ -64,33 +70,54 @@ func (s *Store) shrink(ctx context.Context) error {
 	}
 }
 
-// deleteExpired deletes up to instancesPerStep expired root instances and reports whether there may be more.
-func (w *writer) deleteExpired(ctx context.Context, before int64) (removed int, more bool, err error) {
-	roots, err := w.selectKeys(ctx,
-		"SELECT key FROM process_instance WHERE ended_at < ? AND root IS NULL ORDER BY ended_at LIMIT ?", before,
-		int64(instancesPerStep))
-	if err != nil || len(roots) == 0 {
-		return 0, false, err
+// deleteExpired performs one step of DeleteExpired.
+func (w *writer) deleteExpired(ctx context.Context, before int64, acquired []int64) (removed int, err error) {
+	query, args := "SELECT key FROM process_instance WHERE ended_at < ? AND root IS NULL", []any{before}
+	if w.isShared {
+		query += fmt.Sprintf(" AND key >> %d%s", keyBits, sqlite.InList)
+		args = append(args, sqlite.EncodeList(acquired))
 	}
-	instances := roots
-	for _, root := range roots {
-		called, err := w.selectKeys(ctx, "SELECT key FROM process_instance WHERE root = ?", root)
-		if err != nil {
-			return 0, false, err
-		}
-		instances = append(instances, called...)
+	roots, err := w.selectKeys(ctx, query+" ORDER BY ended_at NULLS FIRST LIMIT ?", append(args, instancesPerStep)...)
+	if err != nil || len(roots) == 0 {
+		return 0, err
+	}
+	instances, err := w.instancesOfStep(ctx, roots)
+	if err != nil {
+		return 0, err
 	}
 	if err := w.removeInstances(ctx, ProcessInstances.table, instances); err != nil {
-		return 0, false, err
+		return 0, err
 	}
-	return len(instances), len(roots) == instancesPerStep, w.deleteUnusedDefinitions(ctx)
+	unused, err := w.findUnusedDefinitions(ctx)
+	if err != nil {
+		return 0, err
+	}
+	return len(instances), w.removeDefinitions(ctx, unused)
+}
+
+// instancesOfStep returns as many of the leading roots as elementsPerStep permits, with their child instances.
+func (w *writer) instancesOfStep(ctx context.Context, roots []int64) ([]int64, error) {
+	const (
+		selectCalled = "SELECT key FROM process_instance WHERE root IS NOT NULL AND root" + sqlite.InList
+		selectExcess = "SELECT 1 FROM element_instance WHERE process_instance" + sqlite.InList + " LIMIT 1 OFFSET ?"
+	)
+	for ; ; roots = roots[:len(roots)/2] {
+		called, err := w.selectKeys(ctx, selectCalled, sqlite.EncodeList(roots))
+		if err != nil {
+			return nil, err
+		}
+		instances := slices.Concat(roots, called)
+		excess, err := w.selectKeys(ctx, selectExcess, sqlite.EncodeList(instances), elementsPerStep)
+		if err != nil || len(excess) == 0 || len(roots) == 1 {
+			return instances, err
+		}
+	}
 }
 
 // removeInstances deletes process instances and their dependent rows.
 func (w *writer) removeInstances(ctx context.Context, t *table, instances []int64) error {
 	w.trimActiveCache(true) // a finished instance can still have active element instances
-	for start := 0; start < len(instances); start += rowsPerStatement {
-		chunk := instances[start:min(start+rowsPerStatement, len(instances))]
+	for chunk := range slices.Chunk(instances, w.chunkSize) {
 		for _, t := range instanceChildTables {
 			if t.hasLabels {
 				owners := "(SELECT key FROM " + t.Table + " WHERE process_instance IN "
@@ -113,17 +140,9 @@ func (w *writer) removeInstances(ctx context.Context, t *table, instances []int6
 }
 
 func (w *writer) selectKeys(ctx context.Context, query string, args ...any) (keys []int64, err error) {
-	rows, err := w.conn.QueryContext(ctx, query, args...)
-	if err != nil {
-		return nil, err
-	}
-	defer rows.Close()
-	for rows.Next() {
-		var key int64
-		if err := rows.Scan(&key); err != nil {
-			return nil, err
-		}
-		keys = append(keys, key)
-	}
-	return keys, rows.Err()
+	err = w.db.Query(ctx, query, args, func(scan func(...any) error) error {
+		keys = append(keys, 0)
+		return scan(&keys[len(keys)-1])
+	})
+	return keys, err
 }

@@ -38,6 +38,15 @@ var seeds = [FirstUnseededText]string{
 	TextFailed: "FAILED", TextErrorThrown: "ERROR_THROWN", TextResolved: "RESOLVED", TextDefaultTenant: "<default>",
 }
 
+// SeedRows returns the VALUES clause for the initial rows of the table text.
+func SeedRows() string {
+	var rows []string
+	for id := 1; id < len(seeds); id++ {
+		rows = append(rows, fmt.Sprintf("(%d, '%s')", id, seeds[id]))
+	}
+	return "VALUES " + strings.Join(rows, ", ")
+}
+
 // SeededText returns the fixed number of a seeded string.
 func SeededText(text string) (int64, bool) {
 	for id := 1; id < len(seeds); id++ {
@@ -57,8 +66,13 @@ const (
 	LabelAgentElement   = 5
 )
 
-// createSharedTables is the DDL for the positions, dictionary, counters and labels.
-const createSharedTables = `
+// labelTable holds the elements of multi-valued fields.
+var labelTable = &TableSchema{Name: "label", KeyLength: 3,
+	Columns: slices.Concat(integers(Keep, "kind"), texts("value"), integers(Keep, "owner")),
+	Indexes: []IndexSchema{{Name: "label_owner", Columns: "owner"}, {Name: "label_value", Columns: "value"}}}
+
+// createBaseTables is SQLite's DDL for the positions, dictionary, counters and labels.
+const createBaseTables = `
 CREATE TABLE position (partition INTEGER PRIMARY KEY, position INTEGER NOT NULL);
 CREATE TABLE text (id INTEGER PRIMARY KEY, value TEXT NOT NULL UNIQUE);
 CREATE TABLE definition (id INTEGER PRIMARY KEY, key INTEGER NOT NULL UNIQUE, process INTEGER, process_id TEXT, name
@@ -75,8 +89,8 @@ CREATE TABLE label (kind INTEGER NOT NULL, value TEXT NOT NULL, owner INTEGER NO
 CREATE INDEX label_owner ON label (owner, kind);
 `
 
-// sharedTableStatistics holds the planner statistics for the indexes in createSharedTables.
-var sharedTableStatistics = []sqlite.IndexStatistics{
+// baseTableStatistics holds the planner statistics for the indexes in createBaseTables.
+var baseTableStatistics = []sqlite.IndexStatistics{
 	{Table: "label", Index: "label", Rows: []int{100_000, 50_000, 100, 1}},
 	{Table: "label", Index: "label_owner", Rows: []int{100_000, 3, 2}},
 	{Table: "definition", Index: "definition_process", Rows: []int{200, 3}},
@@ -120,27 +134,17 @@ func migrate(ctx context.Context, conn *sql.Conn, file string, log *slog.Logger)
 func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	do := func(format string, args ...any) { statements = append(statements, fmt.Sprintf(format, args...)) }
 	if version == 0 {
-		do("%s", strings.TrimSuffix(strings.TrimSpace(createSharedTables), ";"))
-		for id := 1; id < len(seeds); id++ {
-			do("INSERT INTO text VALUES (%d, '%s')", id, seeds[id])
+		do("%s", strings.TrimSuffix(strings.TrimSpace(createBaseTables), ";"))
+		do("INSERT INTO text %s", SeedRows())
+	}
+	for _, t := range auxiliaryTables {
+		if t != labelTable { // one of the base tables
+			statements = append(statements, t.migrateSQLite(s.Columns[t.Name])...)
 		}
 	}
-	statements = append(statements, createMetricTables(s)...)
-	statistics := slices.Clone(sharedTableStatistics)
+	statistics := slices.Clone(baseTableStatistics)
 	for _, t := range tables {
-		present := s.Columns[t.Table]
-		if present == nil {
-			do("%s", createTable(t.Table, t.stored))
-		}
-		for _, c := range t.stored {
-			if present != nil && !slices.Contains(present, c.Name) {
-				declaration := c.declaration()
-				if c.Kind == KindNumber && !c.Nullable {
-					declaration += " DEFAULT 0" // existing rows read as 0, so filters must see the same
-				}
-				do("ALTER TABLE %s ADD COLUMN %s", t.Table, declaration)
-			}
-		}
+		statements = append(statements, t.schema.migrateSQLite(s.Columns[t.Table])...)
 		for _, i := range t.indexes {
 			name := t.Table + "_" + i.name
 			if s.Indexes[name] != "" && s.Indexes[name] != i.ddl(t.Table) {
@@ -153,17 +157,14 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 			statistics = append(statistics, sqlite.IndexStatistics{Table: t.Table, Index: name, Rows: i.sizes})
 		}
 	}
-	if s.Columns["pending_deletion"] == nil {
-		statements = append(statements, createPendingDeletions)
-	}
 	if s.Columns["variable_name"] == nil {
-		statements = append(statements, createVariableNames, fillVariableNames)
+		statements = append(statements, fillVariableNames)
 	}
 	if s.Columns["block"] == nil {
-		statements = append(statements, createBlocks, rebuildBlocks)
+		statements = append(statements, rebuildBlocks)
 	}
 	for name, ddl := range s.Indexes { // indexes that no entity declares
-		if !strings.Contains(createSharedTables, ddl+";") {
+		if !strings.Contains(createBaseTables, ddl+";") {
 			do("DROP INDEX %s", name)
 		}
 	}

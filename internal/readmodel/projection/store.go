@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"path/filepath"
 	"sync"
 	"sync/atomic"
@@ -23,6 +24,7 @@ var ErrClosed = errors.New("the read model is closed")
 
 // Options configures a Store. Zero values select the defaults.
 type Options struct {
+	Backend         Backend       // a database shared with other nodes; default: SQLite in Dir
 	Dir             string        // the directory of read.db; default: a temporary one that Close removes
 	Cluster         string        // the cluster ID that the database must have; empty skips the check
 	PreviousCluster string        // an earlier cluster ID that is accepted and replaced
@@ -49,9 +51,19 @@ type Store struct {
 	slots     connectionSlots
 	writer    *writer
 	dict      atomic.Pointer[Dictionary]
+	watchers  atomic.Int64
+
+	writeContext context.Context // only that of a shared store can be canceled
+	abortWrites  context.CancelFunc
+
+	metadata      *sql.DB       // nil unless the store is shared
+	committed     interner      // the readers' copy of a shared dictionary
+	committedLock chan struct{} // guards committed
+	unresolved    atomic.Int64
 
 	mu             sync.Mutex
 	space          *sync.Cond // signaled when the queue shrinks
+	acquired       map[int32]ownership
 	queue          []queuedBatch
 	queueBytes     int64
 	queueLimit     int64
@@ -84,12 +96,14 @@ type Store struct {
 
 type queuedBatch struct {
 	Batch
-	at    time.Time
-	bytes int64
+	at        time.Time
+	bytes     int64
+	ownership ownership // nil unless the store is shared
 }
 
 // writerTask is a function that needs exclusive use of the writer's connection.
 type writerTask struct {
+	ctx  context.Context
 	do   func(context.Context, *writer) error
 	done chan error
 }
@@ -102,6 +116,8 @@ func Open(opts Options) (*Store, error) {
 		tasks: make(chan writerTask), background: service.NewGroup(),
 		waitMarks: map[int32]*watermark.Mark[int64]{}, stopped: make(chan struct{}),
 		queueLimit: opts.QueueBytes, linger: opts.Linger, slots: newConnectionSlots(),
+		acquired: map[int32]ownership{}, committedLock: make(chan struct{}, 1),
+		writeContext: context.Background(), abortWrites: func() {},
 	}
 	s.space = sync.NewCond(&s.mu)
 	if s.queueLimit <= 0 {
@@ -116,23 +132,29 @@ func Open(opts Options) (*Store, error) {
 	if opts.Logger == nil {
 		opts.Logger = slog.New(slog.DiscardHandler)
 	}
-	dir := opts.Dir
-	if dir == "" {
-		temp, err := createTempDir()
-		if err != nil {
-			return nil, err
-		}
-		s.temporary, dir = temp, temp.path
+	var err error
+	if opts.Backend != nil {
+		err = s.openShared(opts.Backend)
+	} else {
+		err = s.openFile(context.Background(), opts)
 	}
-	s.file = filepath.Join(dir, "read.db")
-	if err := s.open(context.Background(), opts); err != nil {
-		return nil, errors.Join(diagnose(s.file, err), s.release())
+	if err != nil {
+		return nil, errors.Join(s.Diagnose(err), s.closeDatabase())
 	}
 	s.background.Go(s.run)
 	return s, nil
 }
 
-func (s *Store) open(ctx context.Context, opts Options) error {
+func (s *Store) openFile(ctx context.Context, opts Options) error {
+	dir := opts.Dir
+	if dir == "" {
+		temp, err := createTempDir()
+		if err != nil {
+			return err
+		}
+		s.temporary, dir = temp, temp.path
+	}
+	s.file = filepath.Join(dir, "read.db")
 	kib := opts.CacheBytes / 1024
 	err := createPrivateFile(s.file)
 	if err != nil {
@@ -158,13 +180,20 @@ func (s *Store) open(ctx context.Context, opts Options) error {
 	if err := compactStrings(ctx, conn); err != nil {
 		return errors.Join(err, conn.Close())
 	}
-	if s.writer, err = newWriter(ctx, conn); err != nil {
+	s.writer = newWriter(newSQLiteConn(conn), false)
+	s.writer.beforeCommit = s.publishDictionary
+	if err := s.writer.interner.load(ctx); err != nil {
+		return err
+	}
+	if err := s.writer.counters.load(ctx, s.writer); err != nil {
 		return err
 	}
 	s.publishDictionary()
-	if err := s.loadPositions(ctx, conn); err != nil {
-		return err
+	// Recovered transactions count as durable only after the next checkpoint has synced the WAL.
+	if s.projected, err = readPositions(ctx, conn); err != nil {
+		return fmt.Errorf("cannot read the read model's positions: %w", err)
 	}
+	s.fed = maps.Clone(s.projected)
 	s.writer.changeFeed.reset(s.projected)
 	s.checkpoints.wal = s.file + sqlite.WALSuffix
 	s.readers, err = sqlite.OpenReadOnly(s.file, kib/2/readConnections)
@@ -174,24 +203,6 @@ func (s *Store) open(ctx context.Context, opts Options) error {
 	s.readers.SetMaxOpenConns(readConnections)
 	s.readers.SetMaxIdleConns(readConnections)
 	return nil
-}
-
-func (s *Store) loadPositions(ctx context.Context, conn *sql.Conn) error {
-	rows, err := conn.QueryContext(ctx, "SELECT partition, position FROM position")
-	if err != nil {
-		return fmt.Errorf("cannot read the read model's positions: %w", err)
-	}
-	defer rows.Close()
-	for rows.Next() {
-		var partition int32
-		var position int64
-		if err := rows.Scan(&partition, &position); err != nil {
-			return err
-		}
-		// Recovered transactions count as durable only after the next checkpoint has synced the WAL.
-		s.fed[partition], s.projected[partition], s.durable[partition] = position, position, 0
-	}
-	return rows.Err()
 }
 
 // Readers returns the pool of read-only connections. Call AcquireSlot before using it.
@@ -217,6 +228,9 @@ func (s *Store) Position(partition int32) int64 {
 func (s *Store) Durable(partition int32) int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.IsShared() {
+		return s.projected[partition]
+	}
 	return s.durable[partition]
 }
 
@@ -267,17 +281,17 @@ func (s *Store) BytesFed() int64 {
 // Rows returns the number of records written since Open.
 func (s *Store) Rows() int64 { return s.rows.Load() }
 
-// release closes the statements and connections, and removes a temporary directory.
-func (s *Store) release() error {
+// closeDatabase closes the connections and removes a temporary directory.
+func (s *Store) closeDatabase() error {
+	s.abortWrites()
 	var errs []error
-	if s.readers != nil {
-		errs = append(errs, s.readers.Close())
+	for _, db := range []*sql.DB{s.readers, s.metadata} {
+		if db != nil {
+			errs = append(errs, db.Close())
+		}
 	}
 	if s.writer != nil {
-		for _, statement := range s.writer.statements {
-			errs = append(errs, statement.Close())
-		}
-		errs = append(errs, s.writer.conn.Close())
+		errs = append(errs, s.writer.db.Close())
 	}
 	if s.db != nil {
 		errs = append(errs, s.db.Close())

@@ -98,7 +98,7 @@ func oneTaskInstance(first int64) (created, completed []record.Record) {
 
 func open(t testing.TB, opts Options) *Store {
 	t.Helper()
-	s, err := Open(opts)
+	s, err := openStore(t, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -479,7 +479,7 @@ func TestDeletionAndReplacement(t *testing.T) {
 
 func TestPositionsSurviveReopening(t *testing.T) {
 	dir := t.TempDir()
-	s, err := Open(Options{Dir: dir})
+	s, err := openStore(t, Options{Dir: dir})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -540,6 +540,7 @@ func TestWaitAndLag(t *testing.T) {
 }
 
 func TestOpenRefusesUnsupportedSchemaVersions(t *testing.T) {
+	requireSQLite(t)
 	for _, version := range []int{3, 99} {
 		dir := t.TempDir()
 		db, err := sqlite.OpenReadWrite(filepath.Join(dir, "read.db"), sqlite.DefaultCacheKiB, true)
@@ -552,7 +553,7 @@ func TestOpenRefusesUnsupportedSchemaVersions(t *testing.T) {
 		if err := db.Close(); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := Open(Options{Dir: dir}); err == nil ||
+		if _, err := openStore(t, Options{Dir: dir}); err == nil ||
 			!strings.Contains(err.Error(), fmt.Sprint("schema version ", version)) {
 			t.Errorf("version %d: got %v, want a refusal", version, err)
 		}
@@ -561,8 +562,9 @@ func TestOpenRefusesUnsupportedSchemaVersions(t *testing.T) {
 
 // The database lacks a table, a column and two indexes, and has one obsolete index.
 func TestOpenMigratesColumnsAndIndexes(t *testing.T) {
+	requireSQLite(t)
 	dir := t.TempDir()
-	s, err := Open(Options{Dir: dir})
+	s, err := openStore(t, Options{Dir: dir})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -614,11 +616,11 @@ func TestOpenMigratesColumnsAndIndexes(t *testing.T) {
 }
 
 func TestFailedWriteIsRetried(t *testing.T) {
+	requireSQLite(t)
 	s := open(t, Options{Linger: -1})
 	limit := func(pages int) {
 		err := s.withWriter(context.Background(), func(ctx context.Context, w *writer) error {
-			_, err := w.conn.ExecContext(ctx, fmt.Sprintf("PRAGMA max_page_count = %d", pages))
-			return err
+			return w.exec(ctx, fmt.Sprintf("PRAGMA max_page_count = %d", pages))
 		})
 		if err != nil {
 			t.Fatal(err)
@@ -698,6 +700,7 @@ func TestDeleteExpiredRemovesChildInstances(t *testing.T) {
 }
 
 func TestDeleteExpiredReleasesFreePages(t *testing.T) {
+	requireSQLite(t)
 	s := open(t, Options{Dir: t.TempDir()})
 	var position int64
 	for i := int64(1); i <= 2000; i++ {

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
-	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // table describes the SQL table for one record kind. Its first column is the primary key.
@@ -20,8 +19,7 @@ type table struct {
 	indexes          []index
 	write            func(*columns, record.Record)
 	indexOf          columnIndexes
-	upsertMany       string // writes rowsPerStatement rows
-	upsertOne        string // writes one row
+	schema           *TableSchema
 }
 
 // columnIndexes holds the indexes of well-known columns in a row, or -1 for those that the table lacks.
@@ -76,7 +74,7 @@ func defineTable[T any](kind record.Kind, name string, visit func(*T, *columns),
 	for _, c := range countedBy[kind] {
 		t.indexOf.counted = append(t.indexOf.counted, indexOf(c.column))
 	}
-	t.upsertMany, t.upsertOne = t.upsert(rowsPerStatement), t.upsert(1)
+	t.schema = t.describeSchema()
 	return &Rows[T]{table: t, Select: strings.Join(selected, ", "), visit: visit}
 }
 
@@ -97,34 +95,24 @@ var tableOf = func() (of [256]*table) {
 	return of
 }()
 
-// declaration returns the column's name and SQL type. SQLite ignores the indexes of untyped columns in joins.
-func (c *Column) declaration() string {
-	switch c.Kind {
-	case KindString:
-		return c.Name + " " + sqlite.StringType
-	case kindBytes:
-		return c.Name + " " + sqlite.BytesType
-	}
-	return c.Name + " " + sqlite.IntegerType
-}
-
-// createTable returns the CREATE TABLE statement for the columns.
-func createTable(name string, columns []Column) string {
-	declared := make([]string, len(columns))
-	for i, c := range columns {
-		declared[i] = c.declaration()
-	}
-	declared[0] += " PRIMARY KEY"
-	return "CREATE TABLE " + name + " (" + strings.Join(declared, ", ") + ")"
-}
-
-// upsert returns the statement that inserts or updates n rows.
-func (t *table) upsert(n int) string {
-	names := make([]string, len(t.stored))
+func (t *table) describeSchema() *TableSchema {
+	schema := &TableSchema{Name: t.Table, KeyLength: 1}
 	for i, c := range t.stored {
-		names[i] = c.Name
+		column := ColumnSchema{
+			Name:           c.Name,
+			Type:           map[Kind]ColumnType{KindString: Text, kindBytes: Binary}[c.Kind],
+			DefaultsToZero: c.Kind == KindNumber && !c.Nullable,
+			IsOptionalTime: c.Kind == KindTime && c.Nullable,
+		}
+		if i >= t.immutable {
+			column.Merge = Replace
+		}
+		schema.Columns = append(schema.Columns, column)
 	}
-	return sqlite.Upsert(t.Table, names, names[t.immutable:], n)
+	for _, i := range t.indexes {
+		schema.Indexes = append(schema.Indexes, IndexSchema{t.Table + "_" + i.name, i.columns, i.condition()})
+	}
+	return schema
 }
 
 // Owner returns the process or decision that owns a record, or the zero value if the table has no owner column.

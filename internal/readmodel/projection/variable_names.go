@@ -1,22 +1,20 @@
 package projection
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
-	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // The table variable_name holds the distinct variable names of each process definition, by definition number. A name
 // stays until the definition is deleted with its history.
-const (
-	createVariableNames = "CREATE TABLE variable_name (definition INTEGER NOT NULL, name TEXT NOT NULL, " +
-		"PRIMARY KEY (definition, name))" + sqlite.Clustered
-	fillVariableNames = "INSERT INTO variable_name SELECT DISTINCT definition, name FROM variable " +
-		"WHERE definition IS NOT NULL AND name IS NOT NULL"
-)
+var variableNameTable = &TableSchema{Name: "variable_name", KeyLength: 2,
+	Columns: slices.Concat(integers(Keep, "definition"), texts("name"))}
 
-var insertVariableName = sqlite.InsertIfAbsent("variable_name", "SELECT id, ? FROM definition WHERE key = ?")
+const fillVariableNames = "INSERT INTO variable_name SELECT DISTINCT definition, name FROM variable " +
+	"WHERE definition IS NOT NULL AND name IS NOT NULL"
 
 // Bounds of writer.storedNames.
 const (
@@ -31,14 +29,13 @@ type variableName struct {
 
 // writeVariableNames stores the names of the transaction's variables. A cached name costs no statement.
 func (w *writer) writeVariableNames(ctx context.Context) error {
+	var names []variableName
 	for _, r := range w.changes.byKind[record.KindVariable].rows {
 		v, ok := r.(*record.Variable)
 		if !ok || v.Name == "" || w.storedNames[variableName{v.DefinitionKey, v.Name}] {
 			continue
 		}
-		if err := w.exec(ctx, insertVariableName, v.Name, v.DefinitionKey); err != nil {
-			return err
-		}
+		names = append(names, variableName{v.DefinitionKey, v.Name})
 		if len(w.storedNames) >= maxCachedNames {
 			clear(w.storedNames)
 		}
@@ -46,5 +43,13 @@ func (w *writer) writeVariableNames(ctx context.Context) error {
 			w.storedNames[variableName{v.DefinitionKey, v.Name}] = true
 		}
 	}
-	return nil
+	// Nodes that insert the same names in different orders would deadlock.
+	slices.SortFunc(names, func(a, b variableName) int {
+		return cmp.Or(cmp.Compare(a.definitionKey, b.definitionKey), cmp.Compare(a.name, b.name))
+	})
+	var values []any
+	for _, n := range names {
+		values = append(values, w.interner.definitions[n.definitionKey], n.name)
+	}
+	return w.db.Upsert(ctx, variableNameTable, values)
 }

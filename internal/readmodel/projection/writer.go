@@ -2,36 +2,34 @@ package projection
 
 import (
 	"context"
-	"database/sql"
 	"errors"
-	"fmt"
+	"maps"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// rowsPerStatement is the size of a multi-row statement. Remaining rows are written one at a time.
-const rowsPerStatement = 50
+// sharedChunkSize is the number of rows that one statement writes or deletes in a shared database.
+const sharedChunkSize = 8192
 
-var (
-	insertLabel    = sqlite.InsertIfAbsent("label", "VALUES (?, ?, ?)")
-	upsertPosition = sqlite.Upsert("position", []string{"partition", "position"}, []string{"position"}, 1)
-)
-
-// writer holds the only write connection and its prepared statements. Only the writer goroutine uses it.
+// writer holds the store's only write connection. Only the writer goroutine uses it.
 type writer struct {
-	conn       *sql.Conn
-	statements map[string]*sql.Stmt
-	interner   interner
-	counters   counters
-	blocks     blockCounts
-	changeFeed changeFeed
-	highestKey map[tablePartition]int64        // the highest key written, by table and partition
-	active     map[record.Kind]map[int64]int64 // recently written active rows: key → has_incident
-	changes    changes
-	args       []any
+	db           Conn
+	isShared     bool
+	chunkSize    int // the number of rows per statement
+	beforeCommit func()
+	cursors      Positions // the positions that this writer has committed, for which its caches are valid
+	interner     interner
+	counters     counters
+	blocks       blockCounts
+	changeFeed   changeFeed
+	highestKey   map[tablePartition]int64        // the highest key written, by table and partition
+	active       map[record.Kind]map[int64]int64 // recently written active rows: key → has_incident
+	changes      changes
+	args         []any
 
 	storedNames map[variableName]bool // a cache of the table variable_name
 }
@@ -41,112 +39,100 @@ type tablePartition struct {
 	partition int64
 }
 
-func newWriter(ctx context.Context, conn *sql.Conn) (*writer, error) {
+func newWriter(db Conn, isShared bool) *writer {
 	w := &writer{
-		conn:       conn,
-		statements: map[string]*sql.Stmt{},
-		highestKey: map[tablePartition]int64{},
-		active:     map[record.Kind]map[int64]int64{},
+		db:           db,
+		isShared:     isShared,
+		chunkSize:    rowsPerStatement,
+		beforeCommit: func() {},
+		cursors:      Positions{},
+		interner:     interner{db: db},
+		blocks:       blockCounts{},
+		highestKey:   map[tablePartition]int64{},
+		active:       map[record.Kind]map[int64]int64{},
+		storedNames:  map[variableName]bool{},
 	}
-	w.blocks = blockCounts{}
-	w.storedNames = map[variableName]bool{}
+	if isShared {
+		w.chunkSize = sharedChunkSize
+	}
 	for kind := range countedBy {
 		w.active[kind] = map[int64]int64{}
 	}
-	w.interner.exec = func(query string, args ...any) error { return w.exec(context.Background(), query, args...) }
-	if err := w.interner.load(ctx, conn); err != nil {
-		return w, err
-	}
-	return w, w.counters.load(ctx, w)
-}
-
-// prepare returns the cached statement for a query, and prepares it on first use.
-func (w *writer) prepare(ctx context.Context, query string) (*sql.Stmt, error) {
-	s := w.statements[query]
-	if s == nil {
-		var err error
-		if s, err = w.conn.PrepareContext(ctx, query); err != nil {
-			return nil, fmt.Errorf("preparing %q: %w", abbreviateSQL(query), err)
-		}
-		w.statements[query] = s
-	}
-	return s, nil
+	w.interner.reset()
+	return w
 }
 
 // exec runs a statement.
 func (w *writer) exec(ctx context.Context, query string, args ...any) error {
-	s, err := w.prepare(ctx, query)
-	if err != nil {
-		return err
-	}
-	if _, err := s.ExecContext(ctx, args...); err != nil {
-		return fmt.Errorf("running %q: %w", abbreviateSQL(query), err)
-	}
-	return nil
+	return w.db.Exec(ctx, query, args...)
 }
 
-// execAffectsRows runs a statement and reports whether it changed any row.
-func (w *writer) execAffectsRows(ctx context.Context, query string, args ...any) (bool, error) {
-	s, err := w.prepare(ctx, query)
-	if err != nil {
-		return false, err
+// transaction runs do in a transaction that also moves the cursors. A failure rolls back the in-memory dictionary and
+// counters too.
+func (w *writer) transaction(ctx context.Context, move CursorMove, do func(context.Context) error) error {
+	if w.isShared {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, writeTimeout)
+		defer cancel()
+		if isAhead(move.From, w.cursors) { // another node has written these partitions
+			w.clearCaches()
+		}
 	}
-	result, err := s.ExecContext(ctx, args...)
-	if err != nil {
-		return false, fmt.Errorf("running %q: %w", abbreviateSQL(query), err)
-	}
-	n, err := result.RowsAffected()
-	return n > 0, err
-}
-
-func abbreviateSQL(query string) string {
-	if len(query) > 60 {
-		return query[:60] + "…"
-	}
-	return query
-}
-
-// transaction runs do in a transaction and calls beforeCommit if it succeeds. A failure also rolls back the in-memory
-// dictionary and counters.
-func (w *writer) transaction(ctx context.Context, beforeCommit func(), do func() error) error {
-	if err := w.exec(ctx, sqlite.BeginWrite); err != nil {
-		return err
-	}
-	err := do()
+	w.interner.begin(ctx, w.isShared)
+	err := w.db.Begin(ctx, move)
 	if err == nil {
-		err = w.interner.err
+		err = do(ctx)
 	}
 	if err == nil {
-		err = w.saveBlockCounts(ctx)
+		err = w.commit(ctx)
 	}
 	clear(w.blocks)
-	if err == nil {
-		err = w.counters.save(ctx, w)
-	}
-	if err == nil {
-		beforeCommit()
-		err = w.exec(ctx, "COMMIT")
-	}
 	w.counters.endTransaction(err == nil)
-	w.trimActiveCache(err != nil)
-	if err != nil {
-		clear(w.changes.metrics.rows)
-		clear(w.storedNames)
-	}
 	if err == nil {
-		w.interner.dirty = false
+		w.trimActiveCache(false)
+		maps.Copy(w.cursors, move.To)
 		return nil
 	}
-	// ROLLBACK fails if SQLite has already rolled back, so its error is meaningless.
-	_, _ = w.conn.ExecContext(ctx, "ROLLBACK")
-	if w.interner.dirty {
-		err = errors.Join(err, w.interner.load(ctx, w.conn))
+	w.db.Rollback(ctx, err)
+	w.clearCaches()
+	switch {
+	case w.interner.dirty && w.isShared:
+		w.interner.reset() // the next lookup loads it
+	case w.interner.dirty:
+		err = errors.Join(err, w.interner.load(ctx))
 	}
 	return err
 }
 
-// write stores the coalesced changes and the positions in the current transaction.
-func (w *writer) write(ctx context.Context, positions Positions) error {
+// commit writes the counts that the transaction has collected, and commits it.
+func (w *writer) commit(ctx context.Context) error {
+	if w.isShared {
+		w.interner.announceChanges()
+	}
+	if w.interner.err != nil {
+		return w.interner.err
+	}
+	if err := w.saveBlockCounts(ctx); err != nil {
+		return err
+	}
+	if err := w.counters.save(ctx, w); err != nil {
+		return err
+	}
+	w.beforeCommit()
+	return w.db.Commit()
+}
+
+// clearCaches discards what the writer knows about stored rows.
+func (w *writer) clearCaches() {
+	w.trimActiveCache(true)
+	clear(w.highestKey)
+	clear(w.changes.metrics.slices)
+	clear(w.storedNames)
+	w.interner.hasBucket = false
+}
+
+// write stores the coalesced changes in the current transaction.
+func (w *writer) write(ctx context.Context) error {
 	w.changeFeed.pending = w.changeFeed.pending[:0]
 	for _, t := range tables {
 		o := &w.changes.byKind[t.kind]
@@ -174,34 +160,37 @@ func (w *writer) write(ctx context.Context, positions Positions) error {
 	if err := w.extendBlocks(ctx, &w.changes.byKind[record.KindProcessInstance]); err != nil {
 		return err
 	}
+	if w.changes.mayFreeDefinitions() {
+		w.interner.lock() // all nodes lock the dictionary before variable names, which prevents a deadlock
+	}
 	if err := w.writeVariableNames(ctx); err != nil {
 		return err
 	}
 	if err := w.deleteDefinitions(ctx); err != nil {
 		return err
 	}
-	if err := w.changes.metrics.write(ctx, w); err != nil {
-		return err
-	}
-	for partition, position := range positions {
-		if err := w.exec(ctx, upsertPosition, int64(partition), position); err != nil {
-			return err
-		}
-	}
-	return nil
+	return w.changes.metrics.write(ctx, w)
 }
 
 // upsert writes records to a table and updates their labels, the counters and the change feed.
 func (w *writer) upsert(ctx context.Context, t *table, rows []record.Record) error {
 	c := columns{mode: writing, interner: &w.interner, args: w.args[:0]}
-	var maybeStored []int64 // keys of buffered rows that may replace a stored row
-	n, width := 0, len(t.stored)
-	flush := func(statement string, size int) error {
+	var keys, maybeStored []int64 // of the buffered rows, and of those that may replace a stored row
+	var labels []any
+	flush := func() error {
 		err := w.countStoredRows(ctx, t, " WHERE key IN ", maybeStored, -1)
-		for begin := 0; begin < len(c.args) && err == nil; begin += size * width {
-			err = w.exec(ctx, statement, c.args[begin:begin+size*width]...)
+		if err == nil && t.hasMutableLabels {
+			err = w.execIn(ctx, "DELETE FROM label WHERE owner IN ", keys, "")
 		}
-		c.args, n, maybeStored = c.args[:0], 0, maybeStored[:0]
+		if err == nil {
+			err = w.db.Upsert(ctx, labelTable, labels)
+		}
+		if err == nil {
+			err = w.db.Upsert(ctx, t.schema, c.args)
+		}
+		clear(c.args)
+		c.args, keys, maybeStored, labels = c.args[:0], keys[:0], maybeStored[:0], labels[:0]
+		w.args = c.args
 		runtime.Gosched() // let command processing run
 		return err
 	}
@@ -209,35 +198,30 @@ func (w *writer) upsert(ctx context.Context, t *table, rows []record.Record) err
 		if r == nil {
 			continue
 		}
-		begin := len(c.args)
+		begin, key := len(c.args), r.RecordKey()
 		c.labels = c.labels[:0]
 		t.write(&c, r)
 		row := c.args[begin:]
 		w.changeFeed.add(t, r, row)
-		if t.hasLabels {
-			if err := w.writeLabels(ctx, t, r.RecordKey(), c.labels); err != nil {
-				return err
-			}
+		for _, l := range c.labels {
+			labels = append(labels, int64(l.kind), l.value, key)
 		}
 		if t.indexOf.counted != nil {
-			found, err := w.countUpsert(ctx, t, r.RecordKey(), row)
+			found, err := w.countUpsert(ctx, t, key, row)
 			if err != nil {
 				return err
 			}
 			if !found {
-				maybeStored = append(maybeStored, r.RecordKey())
+				maybeStored = append(maybeStored, key)
 			}
 		}
-		if n++; n == rowsPerStatement {
-			if err := flush(t.upsertMany, rowsPerStatement); err != nil {
+		if keys = append(keys, key); len(keys) == w.chunkSize {
+			if err := flush(); err != nil {
 				return err
 			}
 		}
 	}
-	err := flush(t.upsertOne, 1)
-	w.args = c.args
-	clear(w.args[:cap(w.args)])
-	return err
+	return flush()
 }
 
 // countUpsert counts a row that is about to be written and subtracts the row that it replaces. If the previous state is
@@ -296,11 +280,11 @@ func int64OrZero(v any) int64 {
 // mayExist reports whether a table may already contain a key, and records the key as written. A key above all earlier
 // keys of its partition is new.
 func (w *writer) mayExist(ctx context.Context, t *table, key int64) (bool, error) {
-	of := tablePartition{t.kind, key >> 51}
+	of := tablePartition{t.kind, key >> keyBits}
 	last, ok := w.highestKey[of]
 	if !ok {
-		err := w.conn.QueryRowContext(ctx, "SELECT ifnull(max(key), 0) FROM "+t.Table+" WHERE key BETWEEN ? AND ?",
-			of.partition<<51, of.partition<<51+1<<51-1).Scan(&last)
+		err := w.db.Query(ctx, "SELECT ifnull(max(key), 0) FROM "+t.Table+" WHERE key BETWEEN ? AND ?",
+			[]any{of.partition << keyBits, (of.partition+1)<<keyBits - 1}, scanInto(&last))
 		if err != nil {
 			return false, err
 		}
@@ -309,26 +293,10 @@ func (w *writer) mayExist(ctx context.Context, t *table, key int64) (bool, error
 	return key <= last, nil
 }
 
-// writeLabels stores the labels of one entity.
-func (w *writer) writeLabels(ctx context.Context, t *table, owner int64, labels []label) error {
-	if t.hasMutableLabels {
-		if err := w.exec(ctx, "DELETE FROM label WHERE owner = ? AND kind BETWEEN ? AND ?", owner, int64(LabelTaskTag),
-			int64(LabelCandidateUser)); err != nil {
-			return err
-		}
-	}
-	for _, l := range labels {
-		if err := w.exec(ctx, insertLabel, int64(l.kind), l.value, owner); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // remove deletes rows by their keys, and their labels.
 func (w *writer) remove(ctx context.Context, t *table, keys []int64) error {
 	for len(keys) > 0 {
-		n := min(len(keys), rowsPerStatement)
+		n := min(len(keys), w.chunkSize)
 		if err := w.countStoredRows(ctx, t, " WHERE key IN ", keys[:n], -1); err != nil {
 			return err
 		}
@@ -348,42 +316,33 @@ func (w *writer) remove(ctx context.Context, t *table, keys []int64) error {
 	return nil
 }
 
-// execIn runs the statement that consists of query, a list of keys, and end.
+// execIn runs the statement that consists of query, a list of keys, and end, once for each chunk of the keys.
 func (w *writer) execIn(ctx context.Context, query string, keys []int64, end string) error {
-	list, args := keyList(keys)
-	return w.exec(ctx, query+list+end, args...)
-}
-
-// queryIn is like execIn for a query, and calls visit for each row. It omits the list if there are no keys.
-func (w *writer) queryIn(
-	ctx context.Context, query string, keys []int64, end string, visit func(scan func(...any) error) error,
-) error {
-	list, args := keyList(keys)
-	s, err := w.prepare(ctx, query+list+end)
-	if err != nil {
-		return err
-	}
-	rows, err := s.QueryContext(ctx, args...)
-	if err != nil {
-		return fmt.Errorf("running %q: %w", abbreviateSQL(query), err)
-	}
-	defer rows.Close()
-	for rows.Next() {
-		if err := visit(rows.Scan); err != nil {
+	for chunk := range slices.Chunk(keys, w.chunkSize) {
+		list, args := w.keyList(chunk)
+		if err := w.exec(ctx, query+list+end, args...); err != nil {
 			return err
 		}
 	}
-	return rows.Err()
+	return nil
 }
 
-// keyList returns the placeholders and parameters for up to rowsPerStatement keys. It uses only two list lengths, so
-// that few statements are prepared.
-func keyList(keys []int64) (list string, args []any) {
-	switch len(keys) {
-	case 0:
+// queryIn is like execIn for a query and a single chunk. It omits the list if there are no keys.
+func (w *writer) queryIn(ctx context.Context, query string, keys []int64, end string, visit RowVisitor) error {
+	list, args := w.keyList(keys)
+	return w.db.Query(ctx, query+list+end, args, visit)
+}
+
+// keyList returns the placeholders and parameters for a chunk of keys. It uses only two list lengths, so that few
+// statements are prepared.
+func (w *writer) keyList(keys []int64) (list string, args []any) {
+	switch {
+	case len(keys) == 0:
 		return "", nil
-	case 1:
+	case len(keys) == 1:
 		return "(?)", []any{keys[0]}
+	case w.isShared:
+		return sqlite.ListValues, []any{sqlite.EncodeList(keys)}
 	}
 	args = make([]any, rowsPerStatement)
 	for i := range args {

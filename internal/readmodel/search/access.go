@@ -185,7 +185,7 @@ func (a *Access) writeNameFilter(b *builder, r accessRule) bool {
 	permitted := a.Permissions[r.permission]
 	if r.isGlobal {
 		if !permitted.All {
-			b.WriteByte('0')
+			b.WriteString("FALSE")
 		}
 		return !permitted.All
 	}

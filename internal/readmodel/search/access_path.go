@@ -106,6 +106,7 @@ type planContext struct {
 	rows   int64  // the number of rows needed
 	order  string // the first sort field, "" for the key, or anyOrder
 
+	isShared      bool // the database is shared with other nodes
 	checksEachRow bool // another index selects the rows, so filters on variables must not use the value index
 }
 

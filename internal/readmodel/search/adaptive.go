@@ -80,7 +80,7 @@ func (a *adaptiveSearch[T]) rareFilter(limit int64) (*indexedFilter, error) {
 
 // hasAtMost reports whether a query returns at most limit rows. Skipping rows is cheaper than counting them.
 func (s *snapshot) hasAtMost(query statement, limit int64) (bool, error) {
-	n, err := s.number(concat("SELECT count(*) FROM (", query, " LIMIT 1 OFFSET ", limit, ")"))
+	n, err := s.number(concat("SELECT count(*) FROM (", query, " LIMIT 1 OFFSET ", limit, ") q"))
 	return n == 0, err
 }
 
@@ -149,7 +149,7 @@ func (a *adaptiveSearch[T]) leadingKeys() ([]int64, error) {
 		}
 		isLast, remaining := false, candidates.selectAll()
 		if isOrdered && p.cursor != nil {
-			remaining = concat("SELECT 1 FROM (", p.selectKeys(candidates, limit+1), ")")
+			remaining = concat("SELECT 1 FROM (", p.selectKeys(candidates, limit+1), ") q")
 		}
 		if !isUnfiltered || p.cursor != nil {
 			if isLast, err = a.hasAtMost(remaining, limit); err != nil {

@@ -134,6 +134,7 @@ func init() {
 // The scan must stop even though its first row matches. After the cancellation, the next row starts a subquery that
 // never ends, so the test hangs unless the statement is interrupted.
 func TestLeadingWildcardCanBeCancelled(t *testing.T) {
+	requireSQLite(t)
 	var records []record.Record
 	for key := range int64(3) {
 		records = append(records, &record.Variable{Key: key + 1, Name: "a", Value: fmt.Append(nil, "x", key)})

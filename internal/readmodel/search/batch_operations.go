@@ -59,7 +59,7 @@ func (v *View) visibleItems() *statement {
 		slices.Sort(found)
 		return slices.Compact(found)
 	}
-	b.WriteString("(CASE WHEN t.type IS (SELECT id FROM text WHERE value = " + deleteDecisionsType + ") THEN t.process")
+	b.WriteString("(CASE WHEN t.type = (SELECT id FROM text WHERE value = " + deleteDecisionsType + ") THEN t.process")
 	b.writeIn(permittedProcesses(ReadDecisionInstance))
 	b.WriteString(" ELSE t.process")
 	b.writeIn(permittedProcesses(ReadProcessInstance))

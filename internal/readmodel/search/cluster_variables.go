@@ -76,27 +76,44 @@ func writeMetadataCondition(b *builder, c Condition) error {
 	switch c.Op {
 	case Exists:
 	case Like:
-		b.WriteString(" AND " + sqlite.IsString("m.value") + " AND ")
-		writeLike(b, "m.value", values[0].v.(string))
+		b.WriteString(" AND ")
+		writeLike(b, "m.string", values[0].v.(string))
 	case Eq, Neq, In, NotIn:
-		items := make([]string, len(values))
-		for i, v := range values {
-			if items[i] = v.v.(string); !json.Valid([]byte(items[i])) {
-				return &FieldError{c.Field + "." + c.Name, fmt.Sprintf("%s requires JSON, but has %s", c.Op, items[i])}
+		var texts, numbers []any
+		for _, v := range values {
+			encoded := v.v.(string)
+			if !json.Valid([]byte(encoded)) {
+				return &FieldError{c.Field + "." + c.Name, fmt.Sprintf("%s requires JSON, but has %s", c.Op, encoded)}
+			}
+			var text *string
+			if number, err := parseNumber(encoded); err == nil {
+				numbers = append(numbers, number)
+			} else if json.Unmarshal([]byte(encoded), &text) == nil && text != nil {
+				texts = append(texts, *text)
 			}
 		}
-		b.write(statement{" AND m.value" + sqlite.InList, []any{"[" + strings.Join(items, ",") + "]"}})
+		b.WriteString(" AND (m.string IN ")
+		b.params(texts)
+		b.WriteString(" OR m.number IN ")
+		b.params(numbers)
+		b.WriteByte(')')
 	default:
-		var limit operand
-		number := json.Number(values[0].v.(string))
-		if limit.v, err = number.Int64(); err != nil {
-			if limit.v, err = number.Float64(); err != nil {
-				return &FieldError{c.Field + "." + c.Name, fmt.Sprintf("%s requires a number, but has %s", c.Op, number)}
-			}
+		limit, err := parseNumber(values[0].v.(string))
+		if err != nil {
+			return &FieldError{c.Field + "." + c.Name, fmt.Sprintf("%s requires a number, but has %s", c.Op, values[0].v)}
 		}
-		b.WriteString(" AND NOT " + sqlite.IsString("m.value") + " AND ")
-		writeComparison(b, "m.value", kindNumber, c.Op, []operand{limit})
+		b.WriteString(" AND ")
+		writeComparison(b, "m.number", kindNumber, c.Op, []operand{{v: limit}})
 	}
 	b.WriteByte(')')
 	return nil
+}
+
+// parseNumber returns a JSON number as an int64 if possible, and otherwise as a float64.
+func parseNumber(encoded string) (any, error) {
+	number := json.Number(strings.TrimSpace(encoded))
+	if n, err := number.Int64(); err == nil {
+		return n, nil
+	}
+	return number.Float64()
 }

@@ -93,7 +93,7 @@ func (v *View) StartForm(ctx context.Context, definitionKey int64) (*record.Form
 		return nil, err
 	}
 	return nilIfNotFound(selectOne(ctx, v, "form", projection.Forms,
-		" WHERE t.form_id = ? AND t.deleted = 0 AND t.tenant IS nullif(?, 0) ORDER BY t.version DESC LIMIT 1", d.StartFormID,
+		" WHERE t.form_id = ? AND t.deleted = 0 AND ifnull(t.tenant,0) = ? ORDER BY t.version DESC LIMIT 1", d.StartFormID,
 		v.dict().Number(d.TenantID)))
 }
 

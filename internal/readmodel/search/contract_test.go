@@ -9,6 +9,7 @@ import (
 
 	"github.com/tutti-io/tutti/api"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // schema is the subset of an OpenAPI schema that describes search fields.
@@ -181,7 +182,7 @@ func TestFromRequest(t *testing.T) {
 	if p.limit != 7 || q.Page.From != 3 {
 		t.Errorf("page %+v", q.Page)
 	}
-	want := []any{"a*", at.UnixMilli(), "x", "v", "1", int64(9)}
+	want := []any{sqlite.PatternPrefix("a*"), at.UnixMilli(), "x", "v", "1", int64(9)}
 	if count, err := p.count(); err != nil || !slices.Equal(count.args, want) {
 		t.Errorf("parameters %v, want %v\n%s, %v", count.args, want, count.sql, err)
 	}

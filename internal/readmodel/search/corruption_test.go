@@ -16,6 +16,7 @@ import (
 
 // The test corrupts pages that Open does not read. Once a search reads them, Store.Err must report the corruption.
 func TestSearchReportsCorruptionToTheStore(t *testing.T) {
+	requireSQLite(t)
 	dir := t.TempDir()
 	s, err := projection.Open(projection.Options{Dir: dir})
 	if err != nil {

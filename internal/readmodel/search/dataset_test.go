@@ -391,7 +391,7 @@ func (w *dataset) records() []record.Record {
 // project returns an unrestricted view of a temporary read model with the given records.
 func project(t testing.TB, records ...record.Record) *View {
 	t.Helper()
-	s, err := projection.Open(projection.Options{})
+	s, err := openStore(t, projection.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

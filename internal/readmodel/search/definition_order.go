@@ -31,7 +31,7 @@ func definitionGroups(s *snapshot, p *plan, owners *ownerFilter) (groups []defin
 	b.WriteString("SELECT t.definition, ifnull(t.process,0), " + first.value +
 		" FROM (SELECT id AS definition, process FROM definition) t" + first.join)
 	if p.cursor != nil {
-		b.write(statement{" WHERE " + first.value + " IS ? OR ", p.cursor.values[:1]})
+		b.write(statement{" WHERE " + first.value + " IS NOT DISTINCT FROM ? OR ", p.cursor.values[:1]})
 		first.writeAfter(&b, p.cursor.values[0], p.order.desc[0] != p.backwards, p.backwards)
 	}
 	b.WriteString(" ORDER BY ")

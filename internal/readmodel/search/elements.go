@@ -115,7 +115,7 @@ func writeHasElementInstance(b *builder, conditions, all []Condition) error {
 	if isCorrelated = b.prefersCheckPerInstance(numbers, hasElementIDs, conditions, all); isCorrelated {
 		b.WriteString("EXISTS (SELECT 1 FROM element_instance x WHERE x.process_instance = t.key")
 	} else {
-		b.WriteString("t.key IN (SELECT x.process_instance FROM element_instance x WHERE 1")
+		b.WriteString("t.key IN (SELECT x.process_instance FROM element_instance x WHERE TRUE")
 	}
 	return finishSubquery(b, fields, conditions)
 }
@@ -144,7 +144,7 @@ func countAtElements(pc planContext, owners *ownerFilter, rest []Condition) *sta
 	b.writeIn(numbers)
 	b.WriteString(" AND x.state = " + activeLiteral + " LIMIT ")
 	b.param(int64(MaxTotal + 1))
-	b.WriteByte(')')
+	b.WriteString(") q")
 	return &statement{b.String(), b.args}
 }
 

@@ -8,7 +8,8 @@ import (
 // The searchable entities. Fields that correspond to columns are derived, so only additional fields are listed.
 var (
 	processDefinitions = newEntity("process definitions", projection.ProcessDefinitions,
-		byProcess(ReadProcessDefinition), requiredField("hasStartForm", kindBool, "(t.start_form IS NOT NULL)"))
+		byProcess(ReadProcessDefinition),
+		requiredField("hasStartForm", kindBool, "CAST(t.start_form IS NOT NULL AS INTEGER)"))
 	incidents            = childOfInstance(newEntity("incidents", projection.Incidents, byProcess(ReadProcessInstance)))
 	messageSubscriptions = newEntity("message subscriptions", projection.MessageSubscriptions,
 		byProcess(ReadProcessInstance), subscriptionTypeField(),
@@ -142,4 +143,4 @@ func newClusterVariableEntity(rows *projection.Rows[record.ClusterVariable]) *en
 
 // audits is the searchable entity for audit log entries.
 var audits = newEntity("audit entries", projection.Audits, byProcess(ReadProcessInstance),
-	nullableField("agentElementId", kindString, "NULL")) // not recorded yet
+	nullableField("agentElementId", kindString, "CAST(NULL AS TEXT)")) // not recorded yet

@@ -105,7 +105,7 @@ func (e *entity[T]) countStatement(pc planContext, q Query, restrict *statement)
 	if err := e.writeWhere(&where, q, restrict); err != nil {
 		return statement{}, err
 	}
-	fmt.Fprintf(&count, "SELECT count(*) FROM (SELECT 1 FROM %s t%s LIMIT %d)", e.rows.Table, where.String(), MaxTotal+1)
+	fmt.Fprintf(&count, "SELECT count(*) FROM (SELECT 1 FROM %s t%s LIMIT %d) q", e.rows.Table, where.String(), MaxTotal+1)
 	return statement{count.String(), where.args}, nil
 }
 
@@ -155,7 +155,7 @@ func (e *entity[T]) writeWhere(b *builder, q Query, restrict *statement) error {
 				return err
 			}
 			if groups[i] == "" {
-				groups[i] = "1" // an empty group always matches
+				groups[i] = "TRUE" // an empty group always matches
 			}
 		}
 		parts = append(parts, "(("+strings.Join(groups, ") OR (")+"))")

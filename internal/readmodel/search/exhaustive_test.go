@@ -2,5 +2,7 @@
 
 package search
 
+import "github.com/tutti-io/tutti/internal/postgres/readmodel/readmodeltest"
+
 // isExhaustive makes the randomized tests run all their seeds instead of only the first.
-const isExhaustive = true
+var isExhaustive = !readmodeltest.IsSelected()

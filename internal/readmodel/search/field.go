@@ -324,7 +324,7 @@ func writeMembership(b *builder, expr string, k kind, negated bool, values []ope
 		b.WriteString(expr + " = ")
 		b.param(list[0])
 	case !negated && !empty && len(list) == 0:
-		b.WriteByte('0')
+		b.WriteString("FALSE")
 	case !negated && !empty:
 		b.WriteString(expr + " IN ")
 		b.params(list)
@@ -337,7 +337,7 @@ func writeMembership(b *builder, expr string, k kind, negated bool, values []ope
 		b.params(list)
 		b.WriteByte(')')
 	case len(list) == 1:
-		b.WriteString(expr + " IS NOT ")
+		b.WriteString(expr + " IS DISTINCT FROM ")
 		b.param(list[0])
 	default:
 		b.WriteString("(" + expr + " IS NULL OR " + expr + " NOT IN ")

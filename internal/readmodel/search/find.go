@@ -53,9 +53,9 @@ func countMatches[T any](
 ) error {
 	if restrict == nil {
 		if known := e.totalFromCounters(v.newPlanContext(), q); known != nil {
-			if n, ok := s.readCounters(known); ok {
-				*total = n
-				return nil
+			count, isExact, err := s.sumCounters(*known)
+			if *total = countInState(count, q.Conditions); err != nil || isExact {
+				return err
 			}
 		}
 	}
@@ -145,9 +145,9 @@ func selectOne[T any](
 	return item, nil
 }
 
-// totalFromCounters returns a function that computes a query's total from the instance counters, or nil if the counters
-// cannot express the conditions.
-func (e *entity[T]) totalFromCounters(pc planContext, q Query) func(projection.Counts) int64 {
+// totalFromCounters returns the instance counters that add up to a query's total, or nil if the counters cannot
+// express the conditions.
+func (e *entity[T]) totalFromCounters(pc planContext, q Query) *counterSet {
 	if !e.hasOwnerIndex && !e.hasElementIndex || len(q.Or) > 0 {
 		return nil
 	}
@@ -197,5 +197,5 @@ func (e *entity[T]) totalFromCounters(pc planContext, q Query) func(projection.C
 	if states > 1 {
 		return nil
 	}
-	return func(c projection.Counts) int64 { return countInState(c.Sum(by, numbers), q.Conditions) }
+	return &counterSet{by, numbers}
 }

@@ -49,15 +49,14 @@ func (v *View) ElementInstanceIncidents(ctx context.Context, key int64, q Query)
 	if err != nil {
 		return Result[record.Incident]{}, err
 	}
-	// The condition on the process instance is redundant, but has an index.
-	return find(ctx, v, incidents, q, &statement{"t.process_instance IN (WITH RECURSIVE called(k) AS (SELECT ? UNION " +
-		"SELECT p.key FROM called CROSS JOIN process_instance p ON p.parent = called.k) SELECT k FROM called)" +
-		" AND t.element_instance IN (WITH RECURSIVE inside(k) AS (SELECT ?" +
-		" UNION SELECT e.key FROM inside CROSS JOIN element_instance e ON e.scope = inside.k" +
-		" UNION SELECT p.key FROM inside CROSS JOIN process_instance p ON p.parent_element = inside.k" +
-		" UNION SELECT e.key FROM inside CROSS JOIN element_instance e ON e.process_instance = inside.k) SELECT k " +
-		"FROM inside)",
-		[]any{element.ProcessInstance, key}})
+	return find(ctx, v, incidents, q, &statement{`t.key IN (WITH RECURSIVE
+		inside(k) AS (SELECT ? UNION SELECT key FROM element_instance WHERE process_instance = ?
+			UNION SELECT e.key FROM inside CROSS JOIN element_instance e ON e.scope = inside.k),
+		called(k) AS (SELECT p.key FROM inside CROSS JOIN process_instance p ON p.parent_element = inside.k
+			UNION SELECT p.key FROM called CROSS JOIN process_instance p ON p.parent = called.k)
+		SELECT i.key FROM incident i WHERE i.process_instance = ? AND i.element_instance IN (SELECT k FROM inside)
+		UNION ALL SELECT i.key FROM called CROSS JOIN incident i ON i.process_instance = called.k)`,
+		[]any{key, key, element.ProcessInstance}})
 }
 
 // taskScopes returns the scope keys from a user task's element instance up to its process instance, or ErrNotFound.
@@ -95,11 +94,12 @@ func (v *View) EffectiveVariables(ctx context.Context, taskKey int64, q Query) (
 		return Result[record.Variable]{}, err
 	}
 	list := sqlite.EncodeList(scopes) // innermost scope first, so the smallest index wins
-	keys, err := v.keys(ctx, "SELECT key FROM (SELECT v.key, v.name, s.key AS depth FROM "+sqlite.ListTable+
+	keys, err := v.keys(ctx, "SELECT key FROM (SELECT key, row_number() OVER (PARTITION BY name ORDER BY depth) AS n "+
+		"FROM (SELECT v.key, v.name, s.key AS depth FROM "+sqlite.ListTable+
 		" s CROSS JOIN variable v ON v.scope = s.value "+
 		"UNION ALL SELECT v.key, v.name, s.key FROM "+sqlite.ListTable+
-		" s CROSS JOIN variable v ON v.process_instance = s.value AND v.scope IS NULL) "+
-		"GROUP BY name HAVING depth = min(depth)", list, list)
+		" s CROSS JOIN variable v ON v.process_instance = s.value AND v.scope IS NULL) scoped"+
+		") ranked WHERE n = 1", list, list)
 	if err != nil {
 		return Result[record.Variable]{}, err
 	}

@@ -33,7 +33,7 @@ var selectIdleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
 	WHERE t.value NOT IN (SELECT type FROM job_metric
 		WHERE span = 1 AND slice >= ? AND (completed_at >= ? OR failed_at >= ?))
 	AND NOT EXISTS (SELECT 1
-		FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100)
+		FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100) head
 		WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdleTypes, MaxTotal)
 
 // IdleJobs returns the job types with jobs created before a time in Unix milliseconds and no worker activity since

@@ -69,6 +69,9 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 		t.Errorf("a caller without permission got %q", got)
 	}
 
+	if all.reader.store.IsShared() {
+		return
+	}
 	// Without the index, the query would read all waiting jobs.
 	steps := explain(t, all, statement{selectIdleTypes, []any{0, 0, 0}})
 	if slices.ContainsFunc(steps, func(step string) bool {

@@ -6,6 +6,7 @@ import (
 )
 
 func TestRunningInstancesAreReadFromPartialIndexes(t *testing.T) {
+	requireSQLite(t)
 	r := project(t)
 	for _, c := range []struct {
 		op     Op

@@ -84,7 +84,7 @@ func (st Statistics) JobMetrics(
 			return err
 		}
 		missing := builder{}
-		missing.WriteString("SELECT count(*)")
+		missing.WriteString("SELECT count(*) > 0")
 		if err := s.writeWindowSource(&missing, "job_metric", q.Window, largest); err != nil {
 			return err
 		}
@@ -181,9 +181,9 @@ func (s *snapshot) writeWindowSource(b *builder, table string, w Window, largest
 		b.param(p.to)
 	}
 	if len(c.ranges) == 0 {
-		b.WriteString("SELECT * FROM " + table + " WHERE 0")
+		b.WriteString("SELECT * FROM " + table + " WHERE FALSE")
 	}
-	b.WriteString(") m WHERE 1")
+	b.WriteString(") m WHERE TRUE")
 	return nil
 }
 

@@ -3,6 +3,7 @@ package search
 import (
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -41,7 +42,7 @@ func (s *metricsStore) reopen() {
 		}
 	}
 	var err error
-	if s.Store, err = projection.Open(projection.Options{Dir: s.dir}); err != nil {
+	if s.Store, err = openStore(s.t, projection.Options{Dir: s.dir}); err != nil {
 		s.t.Fatal(err)
 	}
 }
@@ -89,8 +90,12 @@ func TestJobMetricsMatchRandomWindows(t *testing.T) {
 	}
 	s.feedMetrics(last, record.JobMetrics{TenantID: "a", Type: "work", Created: 1})
 	times = append(times, last)
+	windows := 300
+	if s.IsShared() {
+		windows = 30 // the database does not affect how a window is divided
+	}
 	for _, round := range []string{"first", "reopened"} {
-		for range 300 {
+		for range windows {
 			kept := []struct{ from, unit int64 }{
 				{last - 2*day + 60*minute, minute},
 				{last - 61*day, 60 * minute},
@@ -152,5 +157,15 @@ func TestUsageMetricsTotalCoversAllTenants(t *testing.T) {
 	}
 	if tenants["a"] != (UsageMetrics{1, 10, 2}) || tenants["b"] != (UsageMetrics{2, 20, 1}) {
 		t.Errorf("by tenant: %+v", tenants)
+	}
+}
+
+func TestSeveralIncompleteSlices(t *testing.T) {
+	s := openMetrics(t)
+	for _, at := range []int64{day, 2 * day} {
+		s.feedMetrics(at, record.JobMetrics{TenantID: "a", Type: strings.Repeat("x", projection.MaxJobType+1), Created: 1})
+	}
+	if got, incomplete := s.created(JobMetricsQuery{Window: Window{0, 3 * day}}); got != 0 || !incomplete {
+		t.Errorf("%d created, incomplete %v", got, incomplete)
 	}
 }

@@ -310,13 +310,19 @@ func copyTemplates(file string) error {
 	return nil
 }
 
+// These functions are replaced if the history is in PostgreSQL.
+var (
+	openHistory = openMillion
+	serverCPU   = func() time.Duration { return 0 }
+)
+
 // millionReader opens the history in the directory that TUTTI_MILLION names, or skips the benchmark.
 func millionReader(b *testing.B, limit time.Duration) *Reader {
 	dir := os.Getenv("TUTTI_MILLION")
 	if dir == "" {
 		b.Skip("TUTTI_MILLION is not set")
 	}
-	return NewReader(openMillion(b, dir), limit)
+	return NewReader(openHistory(b, dir), limit)
 }
 
 // BenchmarkMillionTypical measures the searches that the console and typical clients send.
@@ -330,10 +336,10 @@ func BenchmarkMillionTypical(b *testing.B) {
 // measure reports the median wall time and CPU time of up to the given number of runs.
 func measure(b *testing.B, runs int, search func() (int64, error)) {
 	var wall, cpu []time.Duration
-	for begin := cpuTime(b); len(wall) < runs && cpuTime(b)-begin < time.Second/2; {
-		start, used := time.Now(), cpuTime(b)
+	for spent := time.Duration(0); len(wall) < runs && spent < time.Second/2; spent += cpu[len(cpu)-1] {
+		used, start := serverCPU()+cpuTime(b), time.Now()
 		matches, err := search()
-		wall, cpu = append(wall, time.Since(start)), append(cpu, cpuTime(b)-used)
+		wall, cpu = append(wall, time.Since(start)), append(cpu, cpuTime(b)+serverCPU()-used)
 		if errors.Is(err, ErrTooSlow) || errors.Is(err, context.Canceled) {
 			b.ReportMetric(1, "stopped")
 			break

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // The statistics in this file cover all matching rows. They ignore the sorting and paging of a query.
@@ -27,21 +28,23 @@ type IncidentGroup struct {
 
 // IncidentGroups groups the matching incidents by cause, largest group first.
 func (st Statistics) IncidentGroups(ctx context.Context, q Query) (groups []IncidentGroup, err error) {
-	// With exactly one min(), SQLite takes the other columns from the row that has the minimum.
-	const columns = `SELECT t.process, ifnull(e.definition,0), ifnull(e.element_id,''), ifnull(e.name,''),
-		(SELECT value FROM text WHERE id = t.error_type), count(*) AS n, count(DISTINCT t.process_instance),
-		count(DISTINCT t.hash), min(t.created_at), substr(ifnull(t.message,''),1,500) FROM incident t`
-	err = aggregate(ctx, st.view, incidents, q, columns+joinElement,
-		" GROUP BY t.process, e.element_id, t.error_type ORDER BY n DESC, 1, 3, 5", func(scan func(...any) error) error {
-			var g IncidentGroup
-			var process, definition int64
-			err := scan(&process, &definition, &g.ElementID, &g.ElementName, &g.ErrorType, &g.Incidents, &g.Instances,
-				&g.Messages, &g.OldestAt, &g.ErrorMessage)
-			owner := st.view.dict().Process(process)
-			g.ProcessID, g.TenantID, g.ProcessName = owner.ID, owner.Tenant, st.view.dict().Definition(definition).Name
-			groups = append(groups, g)
-			return err
-		})
+	prefix := `SELECT t.process, ifnull(e.definition,0), ifnull(e.element_id,''), ifnull(e.name,''),
+		(SELECT value FROM text WHERE id = t.error_type), g.n, g.instances, g.messages, g.oldest_at,
+		substr(ifnull(t.message,''),1,500) FROM (SELECT count(*) AS n, count(DISTINCT t.process_instance) AS instances,
+		count(DISTINCT t.hash) AS messages, min(t.created_at) AS oldest_at, ` + sqlite.ArgMin("t.key", "t.created_at") +
+		" AS oldest FROM incident t" + joinElement
+	const suffix = " GROUP BY t.process, e.element_id, t.error_type) g CROSS JOIN incident t ON t.key = g.oldest" +
+		joinElement + " ORDER BY g.n DESC, 1, 3, 5"
+	err = aggregate(ctx, st.view, incidents, q, prefix, suffix, func(scan func(...any) error) error {
+		var g IncidentGroup
+		var process, definition int64
+		err := scan(&process, &definition, &g.ElementID, &g.ElementName, &g.ErrorType, &g.Incidents, &g.Instances,
+			&g.Messages, &g.OldestAt, &g.ErrorMessage)
+		owner := st.view.dict().Process(process)
+		g.ProcessID, g.TenantID, g.ProcessName = owner.ID, owner.Tenant, st.view.dict().Definition(definition).Name
+		groups = append(groups, g)
+		return err
+	})
 	return groups, err
 }
 
@@ -58,8 +61,8 @@ func (st Statistics) ElementDurations(ctx context.Context, q Query) (durations [
 	const ranked = `SELECT id, n, avg(millis) FROM (SELECT e.element_id AS id, x.ended_at - x.started_at AS millis,
 		row_number() OVER (PARTITION BY e.element_id ORDER BY x.ended_at - x.started_at) AS position,
 		count(*) OVER (PARTITION BY e.element_id) AS n FROM (SELECT t.key FROM process_instance t`
-	middle := fmt.Sprintf(`) t%s WHERE x.state = %d AND x.type <> %d)
-		WHERE position IN ((n + 1) / 2, n / 2 + 1) GROUP BY id ORDER BY id`,
+	middle := fmt.Sprintf(`) t%s WHERE x.state = %d AND x.type <> %d) ranked
+		WHERE position IN ((n + 1) / 2, n / 2 + 1) GROUP BY id, n ORDER BY id`,
 		joinElementInstances, projection.TextCompleted, st.view.dict().Number("MULTI_INSTANCE_BODY"))
 	err = aggregate(ctx, st.view, processInstances, q, ranked, middle, func(scan func(...any) error) error {
 		var d ElementDuration
@@ -82,8 +85,8 @@ type JobBacklog struct {
 func (st Statistics) JobBacklogs(ctx context.Context, q Query) (backlogs []JobBacklog, err error) {
 	q.Conditions = append(slices.Clip(q.Conditions), Condition{Field: "endTime", Op: Exists, Values: []any{false}},
 		Condition{Field: "state", Op: Neq, Values: []any{"ERROR_THROWN"}})
-	const columns = `SELECT (SELECT value FROM text WHERE id = t.type), sum(t.retries > 0), sum(t.retries <= 0),
-		min(t.created_at) FROM job t`
+	const columns = `SELECT (SELECT value FROM text WHERE id = t.type), count(*) FILTER (WHERE t.retries > 0),
+		count(*) FILTER (WHERE t.retries <= 0), min(t.created_at) FROM job t`
 	err = aggregate(ctx, st.view, jobs, q, columns, " GROUP BY t.type ORDER BY 2 DESC, 1",
 		func(scan func(...any) error) error {
 			var b JobBacklog

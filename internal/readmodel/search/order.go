@@ -49,9 +49,9 @@ func (o *order) write(b *builder, backwards bool, term func(int, *field) string)
 			b.WriteString(" DESC")
 		}
 		switch {
-		case f.nullable && !desc && !backwards:
+		case f.nullable && !backwards:
 			b.WriteString(" NULLS LAST")
-		case f.nullable && desc && backwards:
+		case f.nullable:
 			b.WriteString(" NULLS FIRST")
 		}
 	}
@@ -98,7 +98,7 @@ func (f *field) writeAfter(b *builder, v any, desc, backwards bool) {
 		b.WriteString(f.value + " IS NOT NULL")
 		return
 	case v == nil:
-		b.WriteByte('0')
+		b.WriteString("FALSE")
 		return
 	}
 	sign := " > "

@@ -109,7 +109,7 @@ func (owners *ownerFilter) numbers(dict *projection.Dictionary) []int64 {
 	return owners.found
 }
 
-// writeOwnerFilter writes the filter's condition unless all processes match, and reports whether it did.
+// writeOwnerFilter writes the filter's condition if one is needed, and reports whether it did.
 func (e *entity[T]) writeOwnerFilter(b *builder, owners *ownerFilter, conditions []Condition) bool {
 	if len(owners.predicates) == 0 && !owners.includesOwnTasks {
 		return false
@@ -120,7 +120,11 @@ func (e *entity[T]) writeOwnerFilter(b *builder, owners *ownerFilter, conditions
 	}
 	column, numbers := e.rule.ownerColumn, owners.numbers(b.dict)
 	if len(numbers) == b.dict.ProcessCount() {
-		return false
+		if !b.isShared && b.access.allowsAll(e.rule.permission) {
+			return false
+		}
+		b.writeIsKnownProcess(column)
+		return true
 	}
 	switch e.chooseAccessPath(b, numbers, conditions) {
 	case orderedScan:
@@ -132,12 +136,19 @@ func (e *entity[T]) writeOwnerFilter(b *builder, owners *ownerFilter, conditions
 		return true
 	}
 	if len(numbers) == 0 {
-		b.WriteByte('0')
+		b.WriteString("FALSE")
 		return true
 	}
 	b.WriteString(column)
 	b.writeIn(numbers)
 	return true
+}
+
+// writeIsKnownProcess writes the condition for all processes in the dictionary. The statement can also see processes
+// that were added later, and the caller's permissions for those have not been checked.
+func (b *builder) writeIsKnownProcess(column string) {
+	b.WriteString(sqlite.NoIndex + column + " <= ")
+	b.param(int64(b.dict.ProcessCount()))
 }
 
 // writeTaskAccess writes the condition for user tasks that belong to a permitted process or name the caller. If the
@@ -162,7 +173,7 @@ func (e *entity[T]) writeTaskAccess(b *builder, owners *ownerFilter, conditions 
 		return c.Field == "state" && c.Op == Eq && c.Values[0] == "CREATED"
 	})
 	if len(all) == b.dict.ProcessCount() {
-		b.WriteByte('1')
+		b.writeIsKnownProcess("t.process")
 	} else {
 		b.WriteString("t.process")
 		b.writeIn(all)

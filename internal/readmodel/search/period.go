@@ -40,5 +40,5 @@ func countElementsInPeriod(definition int64, bounds []Condition) statement {
 		CROSS JOIN process_instance t`+sqlite.UseIndex("process_instance_definition")+` ON `+inBlock+joinElementInstances+`
 		WHERE t.definition > 0 AND t.definition = `, definition, " AND NOT (", isCounted, ") AND ",
 		and(within("b.last_start", "b.first_start"), within("t.started_at", "t.started_at")), ` GROUP BY e.element_id
-		) GROUP BY id ORDER BY id`)
+		) parts GROUP BY id ORDER BY id`)
 }

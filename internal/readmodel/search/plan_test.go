@@ -19,6 +19,7 @@ var update = flag.Bool("update", false, "rewrite the golden file")
 
 // The test compares the SQL of typical queries with a golden file, and checks their plans for full table scans.
 func TestStatementsMatchGoldenFile(t *testing.T) {
+	requireSQLite(t)
 	d := record.Definition{Key: firstKey, ID: "order", Version: 1}
 	r := project(t, &record.ProcessDefinition{Key: firstKey + 1, ID: "another", TenantID: "<default>"},
 		&record.ProcessInstance{Key: 100, Definition: d, State: "ACTIVE", TenantID: "<default>"},
@@ -208,6 +209,7 @@ func queryStrings(db *sql.DB, query string, into *[]string) error {
 
 // Sorting all matches instead of reading an index in order takes seconds for millions of rows.
 func TestElementStartOrderUsesAnIndex(t *testing.T) {
+	requireSQLite(t)
 	var records []record.Record
 	for i, process := range []string{"order", "invoice"} {
 		d := record.Definition{Key: firstKey + int64(i), ID: process, Version: 1}

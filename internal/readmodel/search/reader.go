@@ -44,7 +44,8 @@ func (v *View) dict() *projection.Dictionary { return v.reader.store.Dictionary(
 
 // newPlanContext returns the planning inputs for the view's caller.
 func (v *View) newPlanContext() planContext {
-	return planContext{dict: v.dict(), counts: v.reader.store.Count, access: &v.access}
+	store := v.reader.store
+	return planContext{dict: v.dict(), counts: store.Count, access: &v.access, isShared: store.IsShared()}
 }
 
 // snapshot runs statements against one consistent state of the read model. All queries of this package use one.
@@ -94,7 +95,10 @@ func (v *View) withSlot(
 	release, err := v.reader.store.AcquireSlot(ctx, class)
 	if err == nil {
 		defer release()
-		err = do(ctx)
+		unresolved := v.reader.store.Unresolved()
+		if err = do(ctx); err == nil && v.reader.store.Unresolved() != unresolved {
+			err = errors.New("its dictionary could not be loaded") // a row without its owner cannot be authorized
+		}
 	}
 	return v.reader.wrapError(ctx, operation, err)
 }
@@ -139,13 +143,7 @@ func (s *snapshot) rows(text string, args []any, visit func(scan func(...any) er
 	if shouldCache {
 		s.toCache = append(s.toCache, text)
 	}
-	defer rows.Close()
-	for rows.Next() {
-		if err := visit(rows.Scan); err != nil {
-			return err
-		}
-	}
-	return rows.Err()
+	return projection.VisitRows(rows, visit)
 }
 
 // firstRow runs a statement and calls visit for its first row. It returns ErrNotFound if there is none.
@@ -172,24 +170,9 @@ func (s *snapshot) number(query statement) (n int64, err error) {
 
 // keys returns the column k of a query, in any order. It fetches a single row, so it can be canceled at any time.
 func (s *snapshot) keys(query statement) (keys []int64, err error) {
-	err = s.firstRow("SELECT "+sqlite.AggregateIntegers("k")+" FROM ("+query.sql+")", query.args,
+	err = s.firstRow("SELECT "+sqlite.AggregateIntegers("k")+" FROM ("+query.sql+") q", query.args,
 		func(scan func(...any) error) error {
 			return scan((*sqlite.IntegerList)(&keys))
 		})
 	return keys, err
-}
-
-// readCounters evaluates read on the instance counters. ok is false if they do not match this snapshot.
-func (s *snapshot) readCounters(read func(projection.Counts) int64) (n int64, ok bool) {
-	var sequence int64
-	err := s.firstRow("SELECT ifnull(max(id), 0) FROM tally", nil,
-		func(scan func(...any) error) error { return scan(&sequence) })
-	if err == nil {
-		s.reader.store.Count(func(c projection.Counts) {
-			if ok = c.Sequence() == sequence; ok {
-				n = read(c)
-			}
-		})
-	}
-	return n, ok
 }

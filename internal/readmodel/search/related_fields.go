@@ -2,6 +2,7 @@ package search
 
 import (
 	"fmt"
+	"strconv"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
@@ -9,17 +10,34 @@ import (
 
 // labelField returns the field for one kind of label.
 func labelField(name string, kind int) *field {
-	return multiValuedField(name, fmt.Sprintf("SELECT owner FROM label WHERE kind = %d", kind), "value")
+	return multiValuedField(name, fmt.Sprintf("SELECT owner FROM label WHERE kind = %d", kind),
+		func(b *builder, op Op, values []operand) { writeComparison(b, "value", kindString, op, values) })
 }
 
 // batchOperationField returns the field for the keys of the batch operations that include a process instance.
 func batchOperationField(name string) *field {
-	return multiValuedField(name, "SELECT process_instance FROM batch_item WHERE process_instance IS NOT NULL", "batch")
+	return multiValuedField(name, "SELECT process_instance FROM batch_item WHERE process_instance IS NOT NULL",
+		writeBatchComparison)
+}
+
+// writeBatchComparison compares the key of a batch operation with strings.
+func writeBatchComparison(b *builder, op Op, values []operand) {
+	if op != Eq && op != In {
+		writeComparison(b, "CAST(batch AS TEXT)", kindString, op, values)
+		return
+	}
+	var keys []int64
+	for _, v := range values {
+		if key, err := strconv.ParseInt(v.v.(string), 10, 64); err == nil {
+			keys = append(keys, key)
+		}
+	}
+	b.write(inNumbers("batch", keys))
 }
 
 // multiValuedField returns a field whose values are rows of another table. owners is the query that selects the entity
-// keys from that table, and value is the column to compare.
-func multiValuedField(name, owners, value string) *field {
+// keys from that table, and compare writes a condition on its rows.
+func multiValuedField(name, owners string, compare func(*builder, Op, []operand)) *field {
 	in := func(b *builder, op Op, values []operand, negated bool) {
 		b.WriteString("t.key ")
 		if negated {
@@ -28,7 +46,7 @@ func multiValuedField(name, owners, value string) *field {
 		b.WriteString("IN (" + owners)
 		if op != Exists {
 			b.WriteString(" AND ")
-			writeComparison(b, value, kindString, op, values)
+			compare(b, op, values)
 		}
 		b.WriteByte(')')
 	}
@@ -60,7 +78,7 @@ func writeHasAllLabels(b *builder, c Condition, in func(*builder, Op, []operand,
 	if err != nil {
 		return err
 	}
-	b.WriteByte('1')
+	b.WriteString("TRUE")
 	for _, v := range values {
 		b.WriteString(" AND ")
 		in(b, Eq, []operand{v}, false)
@@ -69,8 +87,8 @@ func writeHasAllLabels(b *builder, c Condition, in func(*builder, Op, []operand,
 }
 
 // hasRetriesLeft is the condition that a process instance has a failed job that will be retried.
-const hasRetriesLeft = "(t.key IN (SELECT process_instance FROM job WHERE failed_retries_left = 1 AND " +
-	"process_instance IS NOT NULL))"
+const hasRetriesLeft = "CAST(t.key IN (SELECT process_instance FROM job WHERE failed_retries_left = 1 AND " +
+	"process_instance IS NOT NULL) AS INTEGER)"
 
 // writeHasIncident writes the condition that the process instance has an active incident that meets all conditions.
 func writeHasIncident(b *builder, conditions, all []Condition) error {
@@ -88,7 +106,7 @@ func writeHasIncident(b *builder, conditions, all []Condition) error {
 				" AND message IS NOT NULL AND process_instance IS NOT NULL) AND ")
 			rest := append(append([]Condition{}, conditions[:i]...), conditions[i+1:]...)
 			if len(rest) == 0 {
-				b.WriteByte('1')
+				b.WriteString("TRUE")
 				return nil
 			}
 			return writeHasIncident(b, rest, all)
@@ -110,17 +128,16 @@ func containsPhrase(b *builder, c Condition) error {
 		b.write(compareText("x.message", c))
 		return nil
 	}
-	patterns := make([]string, len(c.Values))
+	phrases := make([]string, len(c.Values))
 	for i, phrase := range c.Values {
-		if phrase != "" {
-			patterns[i] = "*" + escapePattern(phrase.(string)) + "*"
-		}
+		phrases[i] = phrase.(string)
 	}
 	if isNegated {
 		b.WriteString("NOT ")
 	}
-	b.write(statement{"EXISTS (SELECT 1 FROM " + sqlite.ListTable + " p WHERE " +
-		sqlite.MatchExpression("ifnull(x.message,'')", "p.value") + ")", []any{sqlite.EncodeList(patterns)}})
+	b.write(statement{"EXISTS (SELECT 1 FROM " + sqlite.ListTable + " p WHERE CASE p.value WHEN '' " +
+		"THEN x.message IS NULL ELSE " + sqlite.Contains("x.message", "p.value") + " END)",
+		[]any{sqlite.EncodeList(phrases)}})
 	return nil
 }
 

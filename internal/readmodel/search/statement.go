@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
@@ -51,7 +52,7 @@ func and(conditions ...statement) statement {
 
 // countUpTo returns a statement that counts the rows of a query and stops at limit.
 func countUpTo(query statement, limit int64) statement {
-	return concat("SELECT count(*) FROM (", query, " LIMIT ", limit, ")")
+	return concat("SELECT count(*) FROM (", query, " LIMIT ", limit, ") counted")
 }
 
 // inNumbers returns the condition that a column has one of the numbers.
@@ -89,7 +90,11 @@ func seekText(column string, c Condition) (seek statement, isExact bool) {
 	case rest == "":
 		return statement{column + " = ?", []any{prefix}}, true
 	}
-	end := prefix + "\xff" // this byte never occurs in UTF-8
+	last, size := utf8.DecodeLastRuneInString(prefix)
+	if last == utf8.RuneError || !utf8.ValidRune(last+1) {
+		return statement{}, false
+	}
+	end := prefix[:len(prefix)-size] + string(last+1)
 	return statement{column + " >= ? AND " + column + " < ?", []any{prefix, end}}, strings.Trim(rest, "*") == ""
 }
 

@@ -29,8 +29,9 @@ type ElementCount struct {
 }
 
 // elementSums is the SELECT list for an ElementCount.
-var elementSums = fmt.Sprintf("SELECT e.element_id, sum(x.state = %d AND x.has_incident = 0), sum(x.state = %d), "+
-	"sum(x.state = %d AND x.has_incident = 1), sum(x.state = %d) ",
+var elementSums = fmt.Sprintf(`SELECT e.element_id,
+	count(*) FILTER (WHERE x.state = %d AND x.has_incident = 0), count(*) FILTER (WHERE x.state = %d),
+	count(*) FILTER (WHERE x.state = %d AND x.has_incident = 1), count(*) FILTER (WHERE x.state = %d) `,
 	projection.TextActive, projection.TextTerminated, projection.TextActive, projection.TextCompleted)
 
 // joinElementInstances is the SQL that joins the process instance t to its element instances x and their elements e.
@@ -51,7 +52,7 @@ func (st Statistics) DefinitionElements(ctx context.Context, definitionKey int64
 		return nil, err
 	}
 	if len(q.Conditions) == 0 && len(q.Or) == 0 {
-		return st.elementsFromCounters(definitionKey), nil
+		return st.elementsFromCounters(ctx, definitionKey)
 	}
 	filter := q
 	q.Conditions = append([]Condition{
@@ -74,19 +75,18 @@ func (st Statistics) DefinitionElements(ctx context.Context, definitionKey int64
 }
 
 // elementsFromCounters returns the unfiltered counts for the elements of a definition that have instances.
-func (st Statistics) elementsFromCounters(definitionKey int64) (counts []ElementCount) {
+func (st Statistics) elementsFromCounters(ctx context.Context, definitionKey int64) (counts []ElementCount, err error) {
 	dict := st.view.dict()
 	numbers := dict.ElementsOfDefinition(dict.DefinitionNumber(definitionKey))
-	st.view.reader.store.Count(func(c projection.Counts) {
-		for _, n := range numbers {
-			if count := c.Of(projection.ByElement, n); count.All() > 0 {
-				e, _ := dict.Element(n)
-				counts = append(counts, ElementCount{e.ID, count.Active, count.Terminated, count.Failed, count.Completed})
-			}
+	byNumber, err := readCounters(ctx, st.view, counterSet{projection.ByElement, numbers})
+	for n, count := range byNumber {
+		if count.All() > 0 {
+			e, _ := dict.Element(n)
+			counts = append(counts, ElementCount{e.ID, count.Active, count.Terminated, count.Failed, count.Completed})
 		}
-	})
+	}
 	slices.SortFunc(counts, func(a, b ElementCount) int { return cmp.Compare(a.ElementID, b.ElementID) })
-	return counts
+	return counts, err
 }
 
 // InstanceElements counts the element instances of a process instance, or returns ErrNotFound.
@@ -108,7 +108,8 @@ func (v *View) SequenceFlows(ctx context.Context, i *record.ProcessInstance) (fl
 	b.WriteString("SELECT w.value FROM (SELECT flows, min(ended_at) AS first, min(key) AS key FROM element_instance " +
 		"WHERE process_instance = ")
 	b.param(i.Key)
-	b.WriteString(" AND flows IS NOT NULL GROUP BY flows) x CROSS JOIN text w ON w.id = x.flows ORDER BY x.first, x.key")
+	b.WriteString(" AND flows IS NOT NULL GROUP BY flows) x CROSS JOIN text w ON w.id = x.flows" +
+		" ORDER BY x.first NULLS FIRST, x.key")
 	err = v.rows(ctx, projection.Search, "reading sequence flows", &b, func(scan func(...any) error) error {
 		var ids string
 		err := scan(&ids)
@@ -174,21 +175,27 @@ func (st Statistics) ActiveByVersion(ctx context.Context) ([]DefinitionCount, er
 	err := st.view.rows(ctx, projection.Search, "counting process instances", &b, func(scan func(...any) error) error {
 		return scan((*sqlite.IntegerList)(&keys))
 	})
-	dict := st.view.dict()
-	counts := make([]DefinitionCount, len(keys))
-	st.view.reader.store.Count(func(c projection.Counts) {
-		for i, key := range keys {
-			n := dict.DefinitionNumber(key)
-			count := c.Of(projection.ByDefinition, n)
-			counts[i] = DefinitionCount{
-				Definition:      dict.Definition(n),
-				TenantID:        dict.Process(dict.ProcessOf(n)).Tenant,
-				Versions:        1,
-				WithIncident:    count.Failed,
-				WithoutIncident: count.Active,
-			}
+	if err != nil {
+		return nil, err
+	}
+	dict, numbers := st.view.dict(), keys[:0]
+	for _, key := range keys {
+		if n := dict.DefinitionNumber(key); n != 0 { // otherwise another node has just added the definition
+			numbers = append(numbers, n)
 		}
-	})
+	}
+	byNumber, err := readCounters(ctx, st.view, counterSet{projection.ByDefinition, numbers})
+	counts := make([]DefinitionCount, len(numbers))
+	for i, n := range numbers {
+		count := byNumber[n]
+		counts[i] = DefinitionCount{
+			Definition:      dict.Definition(n),
+			TenantID:        dict.Process(dict.ProcessOf(n)).Tenant,
+			Versions:        1,
+			WithIncident:    count.Failed,
+			WithoutIncident: count.Active,
+		}
+	}
 	slices.SortFunc(counts, func(a, b DefinitionCount) int {
 		return cmp.Or(cmp.Compare(a.Definition.ID, b.Definition.ID), cmp.Compare(a.TenantID, b.TenantID),
 			cmp.Compare(a.Definition.Version, b.Definition.Version))

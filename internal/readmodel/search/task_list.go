@@ -34,8 +34,8 @@ func (l TaskList) WorkloadByGroup(ctx context.Context, q Query, now int64) ([]Wo
 }
 
 func (l TaskList) workload(ctx context.Context, q Query, now int64, name, join string) (rows []Workload, err error) {
-	columns := fmt.Sprintf(`SELECT ifnull(%s,''), count(*), sum(t.assignee IS NULL),
-		sum(ifnull(t.due_at < ifnull(t.completed_at,%d),0)), min(t.created_at) FROM user_task t%s`, name, now, join)
+	columns := fmt.Sprintf(`SELECT ifnull(%s,''), count(*), count(*) FILTER (WHERE t.assignee IS NULL),
+		count(*) FILTER (WHERE t.due_at < ifnull(t.completed_at,%d)), min(t.created_at) FROM user_task t%s`, name, now, join)
 	err = aggregate(ctx, l.View, userTasks, q, columns, " GROUP BY 1 ORDER BY 2 DESC, 1",
 		func(scan func(...any) error) error {
 			var w Workload
@@ -70,7 +70,8 @@ func (l TaskList) Tasks(ctx context.Context, keys []int64, variableNames []strin
 		elements[i] = t.ElementInstance
 	}
 	b := builder{args: []any{sqlite.EncodeList(elements)}}
-	b.WriteString(`SELECT s.key, ifnull(e.name,''), (SELECT value FROM text WHERE id = p.state) IS 'SUSPENDED' FROM ` +
+	b.WriteString(`SELECT s.key, ifnull(e.name,''),
+		(SELECT value FROM text WHERE id = p.state) IS NOT DISTINCT FROM 'SUSPENDED' FROM ` +
 		sqlite.ListTable + ` s CROSS JOIN element_instance t ON t.key = s.value
 		CROSS JOIN process_instance p ON p.key = t.process_instance` + joinElement)
 	err = l.View.rows(ctx, projection.Lookup, "reading task states", &b, func(scan func(...any) error) error {
@@ -119,10 +120,10 @@ func (l TaskList) readVariables(ctx context.Context, tasks []ListedTask, element
 	fmt.Fprintf(&b, `WITH RECURSIVE up(task, k, depth) AS (SELECT s.key, s.value, 0 FROM %s s UNION ALL
 		SELECT task, ifnull(e.scope,e.process_instance), depth+1 FROM up CROSS JOIN element_instance e ON e.key = up.k
 		WHERE depth < %d AND e.key <> e.process_instance)
-		SELECT task, name, substr(value,1,%d) || iif(length(value) > %[3]d,'…','') FROM (
+		SELECT task, name, substr(value,1,%d) || CASE WHEN length(value) > %[3]d THEN '…' ELSE '' END FROM (
 		SELECT task, depth, v.name, v.value FROM up CROSS JOIN variable v ON v.scope = up.k UNION ALL
-		SELECT task, depth, v.name, v.value FROM up CROSS JOIN variable v ON v.process_instance = up.k AND v.scope IS NULL)
-		WHERE %[4]sname IN `, sqlite.ListTable, maxDepth, maxColumnValue, sqlite.NoIndex)
+		SELECT task, depth, v.name, v.value FROM up CROSS JOIN variable v ON v.process_instance = up.k AND v.scope IS NULL
+		) scoped WHERE %[4]sname IN `, sqlite.ListTable, maxDepth, maxColumnValue, sqlite.NoIndex)
 	b.params(toAnySlice(names))
 	b.WriteString(" ORDER BY depth DESC")
 	return l.View.rows(ctx, projection.Lookup, "reading task variables", &b, func(scan func(...any) error) error {

@@ -26,7 +26,7 @@ func (v *View) VariableNames(ctx context.Context, definitionKey int64, q Query) 
 	if err := filter.writeFieldConditions(&b, q.Conditions, q.Conditions, false); err != nil {
 		return none, err
 	}
-	count := concat("SELECT count(*) FROM (", b.statement(), " LIMIT ", int64(MaxTotal+1), ")")
+	count := countUpTo(b.statement(), MaxTotal+1)
 	if p.cursor != nil {
 		b.WriteString(" AND ")
 		p.order.writeAfterCursor(&b, *p.cursor, p.backwards)

@@ -38,7 +38,7 @@ func (v variablesOf) where(b *builder, conditions, all []Condition) error {
 	if slices.ContainsFunc(conditions, requiresAbsence) {
 		// a missing variable meets no other condition
 		if _, others := splitConditions(conditions, requiresAbsence); len(others) > 0 {
-			b.WriteByte('0')
+			b.WriteString("FALSE")
 			return nil
 		}
 		b.WriteString("NOT ")

@@ -70,7 +70,7 @@ func planWaitStates(pc planContext, q Query) (w waitPlan, err error) {
 		if i > 0 {
 			union.sql += " UNION ALL "
 		}
-		union = concat(union, "SELECT * FROM (", p.selectKeys(src, int64(p.offset+p.limit)), ")")
+		union = concat(union, "SELECT * FROM (", p.selectKeys(src, int64(p.offset+p.limit)), ") part")
 		w.total = concat(w.total, " + (", count, ")")
 	}
 	w.pager = p.pager

@@ -6,6 +6,7 @@ import (
 )
 
 func TestWaitStatesReadOnlyOpenRowsOrOneInstance(t *testing.T) {
+	requireSQLite(t)
 	v := project(t)
 	check := func(q Query, indexes ...string) {
 		p, err := planWaitStates(v.newPlanContext(), q)

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"database/sql/driver"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -16,30 +17,19 @@ const (
 // Clustered is the table option that stores rows in the order of a composite primary key.
 const Clustered = " WITHOUT ROWID"
 
-// OnConflictUpdate continues an INSERT with the assignments to apply if the primary key already exists.
-const OnConflictUpdate = " ON CONFLICT DO UPDATE SET "
-
 // InsertIfAbsent returns an INSERT that skips existing primary keys. source is a VALUES clause or a query.
 func InsertIfAbsent(table, source string) string {
 	return "INSERT OR IGNORE INTO " + table + " " + source
 }
 
-// Upsert returns a statement that inserts rowCount rows, with one parameter per value. The first column is the primary
-// key. If a row already exists, only its mutable columns are updated.
+// Upsert returns a statement that inserts rowCount rows, with one parameter per value. The first keyLength columns are
+// the primary key. action ends the ON CONFLICT clause.
 //
 // After an error the caller must roll back the transaction. OR FAIL saves the journal that would undo the statement.
-func Upsert(table string, columns, mutable []string, rowCount int) string {
-	action := "NOTHING"
-	if len(mutable) > 0 {
-		assignments := make([]string, len(mutable))
-		for i, column := range mutable {
-			assignments[i] = column + " = excluded." + column
-		}
-		action = "UPDATE SET " + strings.Join(assignments, ", ")
-	}
+func Upsert(table string, columns []string, keyLength, rowCount int, action string) string {
 	row := "(?" + strings.Repeat(",?", len(columns)-1) + ")"
-	return fmt.Sprintf("INSERT OR FAIL INTO %s (%s) VALUES %s ON CONFLICT (%s) DO %s",
-		table, strings.Join(columns, ","), row+strings.Repeat(","+row, rowCount-1), columns[0], action)
+	return fmt.Sprintf("INSERT OR FAIL INTO %s (%s) VALUES %s ON CONFLICT (%s) %s", table, strings.Join(columns, ","),
+		row+strings.Repeat(","+row, rowCount-1), strings.Join(columns[:keyLength], ","), action)
 }
 
 // UseIndex returns the hint, placed after a table alias, that forces the planner to use an index.
@@ -54,24 +44,37 @@ const NoIndex = "+"
 const (
 	// ListTable turns one parameter from EncodeList into a table with the columns key (the index) and value.
 	ListTable = "json_each(?)"
+	// ListValues is the right side of IN for one parameter from EncodeList.
+	ListValues = "(SELECT value FROM " + ListTable + ")"
 	// InList continues an expression with a test for membership in one parameter from EncodeList.
-	InList = " IN (SELECT value FROM " + ListTable + ")"
+	InList = " IN " + ListValues
 )
 
-// ObjectTable turns a column with a JSON object, or an empty string, into a table with the columns key and value.
-func ObjectTable(column string) string { return "json_each(nullif(" + column + ", ''))" }
+// ObjectTable turns a column with a flat JSON object, or an empty string, into a table with the columns key, string and
+// number. One of the last two is NULL.
+func ObjectTable(column string) string {
+	return "(SELECT key, iif(type = 'text', value, NULL) AS string, iif(type = 'text', NULL, value) AS number " +
+		"FROM json_each(nullif(" + column + ", '')))"
+}
 
-// IsString returns the condition that a value of an ObjectTable is a string.
-func IsString(value string) string { return "typeof(" + value + ") = 'text'" }
+// List is a parameter that holds any number of values.
+type List[T int64 | string] []T
+
+// Value implements driver.Valuer.
+func (l List[T]) Value() (driver.Value, error) {
+	if l == nil {
+		return "[]", nil
+	}
+	data, err := json.Marshal([]T(l))
+	return string(data), err
+}
 
 // EncodeList returns a list as a single parameter, so that the statement does not depend on the list's length.
-func EncodeList[T int64 | string](values []T) any {
-	if values == nil {
-		return "[]"
-	}
-	data, _ := json.Marshal(values) // cannot fail for integers and strings
-	return string(data)
-}
+func EncodeList[T int64 | string](values []T) any { return List[T](values) }
+
+// ArgMin returns the aggregate expression for an integer column of the row in which another one is smallest. The
+// statement must select min(smallest) and no other minimum or maximum; SQLite then takes plain columns from that row.
+func ArgMin(column, smallest string) string { return "/* at min " + smallest + " */ " + column }
 
 // AggregateIntegers returns the aggregate expression that collects a column into one value for an IntegerList.
 func AggregateIntegers(column string) string { return "json_group_array(" + column + ")" }
@@ -81,6 +84,9 @@ type IntegerList []int64
 
 // Scan implements sql.Scanner.
 func (l *IntegerList) Scan(src any) error {
+	if src == nil { // no rows
+		return nil
+	}
 	encoded, ok := src.(string)
 	if !ok {
 		return fmt.Errorf("expected a JSON array, found %T", src)
@@ -88,24 +94,37 @@ func (l *IntegerList) Scan(src any) error {
 	return json.Unmarshal([]byte(encoded), l)
 }
 
-// MatchExpression returns the condition that one SQL expression matches the $like pattern in another.
-func MatchExpression(expr, pattern string) string {
-	return likeFunction + "(" + expr + ", " + pattern + ")"
+// Contains returns the condition that the string in one column contains the string in another.
+func Contains(column, part string) string { return containsFunction + "(" + column + ", " + part + ")" }
+
+// Pattern is a parameter that holds a $like pattern.
+type Pattern string
+
+// PatternPrefix is a parameter that holds a $like pattern of which only the part up to the first * is checked.
+type PatternPrefix string
+
+// Value implements driver.Valuer.
+func (p PatternPrefix) Value() (driver.Value, error) {
+	prefix, _ := globPrefix(string(p))
+	return prefix, nil
 }
+
+// Prefilter is a redundant check that precedes LikeFunction; see likePrefilter.
+const Prefilter = " LIKE ? AND "
 
 // MatchPattern returns the condition that an expression matches a $like pattern. GLOB checks the part up to the
 // first *, for which it can use an index and needs no backtracking. Like checks the rest.
 func MatchPattern(expr, pattern string) (condition string, args []any) {
-	byGlob, byFunction := expr+" GLOB ?", likeFunction+"("+expr+",?)"
+	byGlob, byFunction := expr+" GLOB ?", LikeFunction+"("+expr+",?)"
 	switch prefix, isComplete := globPrefix(pattern); {
 	case strings.HasPrefix(pattern, IgnoreCasePrefix):
-		return expr + " LIKE ? AND " + byFunction, []any{likePrefilter(pattern), pattern}
+		return expr + Prefilter + byFunction, []any{likePrefilter(pattern), Pattern(pattern)}
 	case isComplete:
-		return byGlob, []any{prefix}
+		return byGlob, []any{PatternPrefix(pattern)}
 	case prefix == "*":
-		return byFunction, []any{pattern}
+		return byFunction, []any{Pattern(pattern)}
 	default:
-		return byGlob + " AND " + byFunction, []any{prefix, pattern}
+		return byGlob + " AND " + byFunction, []any{PatternPrefix(pattern), Pattern(pattern)}
 	}
 }
 

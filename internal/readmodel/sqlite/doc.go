@@ -6,7 +6,14 @@
 //   - dialect.go generates the SQL fragments whose syntax differs between databases.
 //   - like.go implements the API's $like operator.
 //
-// A second database needs its own version of these functions. The SQL in the packages projection and search also
-// relies on five conventions that it would have to translate: ? placeholders, ifnull, IS as null-safe equality,
-// integers as booleans, and CROSS JOIN ... ON to fix the join order.
+// # Portable SQL
+//
+// The packages projection and search build each statement once. SQLite runs it unchanged, and package
+// internal/postgres/readmodel translates the query fragments of dialect.go and four conventions: ? placeholders,
+// ifnull, empty IN lists, and CROSS JOIN ... ON to fix the join order. Everything else must be valid in both databases:
+//
+//   - Conditions are not integers: write TRUE and FALSE, and count(*) FILTER (WHERE ...) instead of sum(...).
+//   - Null-safe equality is IS NOT DISTINCT FROM, and a sort by a nullable value states where NULL goes.
+//   - A subquery in FROM has an alias, and each selected column of a grouped query is grouped or aggregated.
+//   - A parameter has the type of the value that it is compared with. Strings from users are always parameters.
 package sqlite

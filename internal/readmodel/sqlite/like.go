@@ -10,12 +10,21 @@ import (
 	"modernc.org/sqlite"
 )
 
-// likeFunction is the SQL name of Like. SQLite's GLOB backtracks, so one long value can take minutes, and a query
+// LikeFunction is the SQL name of Like. SQLite's GLOB backtracks, so one long value can take minutes, and a query
 // cannot be interrupted in the middle of a value.
-const likeFunction = "tutti_like"
+const LikeFunction = "tutti_like"
+
+// containsFunction is the SQL name of strings.Contains. SQLite's instr takes quadratic time.
+const containsFunction = "tutti_contains"
 
 func init() {
-	sqlite.MustRegisterFunction(likeFunction, &sqlite.FunctionImpl{NArgs: 2, Deterministic: true, VolatileArgs: true,
+	sqlite.MustRegisterFunction(containsFunction, &sqlite.FunctionImpl{NArgs: 2, Deterministic: true, VolatileArgs: true,
+		Scalar: func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
+			text, _ := args[0].(string)
+			part, _ := args[1].(string)
+			return strings.Contains(text, part), nil
+		}})
+	sqlite.MustRegisterFunction(LikeFunction, &sqlite.FunctionImpl{NArgs: 2, Deterministic: true, VolatileArgs: true,
 		Scalar: func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
 			pattern, _ := args[1].(string)
 			switch text := args[0].(type) {
@@ -32,8 +41,8 @@ func init() {
 // IgnoreCasePrefix at the start of a $like pattern makes the rest of the pattern ignore case.
 const IgnoreCasePrefix = "(?i)"
 
-// foldCase maps all case variants of a letter to one. Lower case alone would keep the two Greek sigmas apart.
-func foldCase(r rune) rune { return unicode.ToLower(unicode.ToUpper(r)) }
+// FoldCase maps all case variants of a letter to one. Lower case alone would keep the two Greek sigmas apart.
+func FoldCase(r rune) rune { return unicode.ToLower(unicode.ToUpper(r)) }
 
 // likePrefilter returns a pattern for SQLite's LIKE that accepts every match of a $like pattern that ignores case.
 // LIKE rejects other rows faster than a call into Go. The pattern is one short segment, so LIKE takes linear time.
@@ -57,7 +66,7 @@ func likePrefilter(pattern string) string {
 // backslash escapes. It matches each segment between two * at its earliest position, so it reads the text once.
 func Like(text, pattern string) bool {
 	if rest, ok := strings.CutPrefix(pattern, IgnoreCasePrefix); ok {
-		text, pattern = strings.Map(foldCase, text), strings.Map(foldCase, rest)
+		text, pattern = strings.Map(FoldCase, text), strings.Map(FoldCase, rest)
 	}
 	segment, pattern, more := cutAtStar(pattern)
 	text, ok := matchPrefix(text, segment)

@@ -1,0 +1,110 @@
+package projection
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
+)
+
+// rowsPerStatement is the size of a multi-row statement in SQLite. Remaining rows are written one at a time.
+const rowsPerStatement = 50
+
+var positionTable = &TableSchema{Name: "position", KeyLength: 1,
+	Columns: slices.Concat(integers(Keep, "partition"), integers(Replace, "position"))}
+
+// sqliteConn implements Conn with prepared statements. Exec and Query also work outside of a transaction.
+type sqliteConn struct {
+	conn       *sql.Conn
+	statements map[string]*sql.Stmt
+	upserts    map[upsertShape]string
+}
+
+type upsertShape struct {
+	table *TableSchema
+	rows  int
+}
+
+func newSQLiteConn(conn *sql.Conn) *sqliteConn {
+	return &sqliteConn{conn, map[string]*sql.Stmt{}, map[upsertShape]string{}}
+}
+
+func (c *sqliteConn) Begin(ctx context.Context, move CursorMove) error {
+	if err := c.Exec(ctx, sqlite.BeginWrite); err != nil {
+		return err
+	}
+	var values []any
+	for partition, position := range move.To {
+		values = append(values, int64(partition), position)
+	}
+	return c.Upsert(ctx, positionTable, values)
+}
+
+// prepare returns the cached statement for a query, and prepares it on first use.
+func (c *sqliteConn) prepare(ctx context.Context, query string) (s *sql.Stmt, err error) {
+	if s = c.statements[query]; s == nil {
+		if s, err = c.conn.PrepareContext(ctx, query); err != nil {
+			return nil, fmt.Errorf("preparing %.60q: %w", query, err)
+		}
+		c.statements[query] = s
+	}
+	return s, nil
+}
+
+func (c *sqliteConn) Exec(ctx context.Context, query string, args ...any) error {
+	s, err := c.prepare(ctx, query)
+	if err != nil {
+		return err
+	}
+	if _, err := s.ExecContext(ctx, args...); err != nil {
+		return fmt.Errorf("running %.60q: %w", query, err)
+	}
+	return nil
+}
+
+func (c *sqliteConn) Upsert(ctx context.Context, t *TableSchema, values []any) error {
+	for width := len(t.Columns); len(values) > 0; {
+		shape := upsertShape{t, 1}
+		if len(values) >= rowsPerStatement*width {
+			shape.rows = rowsPerStatement
+		}
+		if c.upserts[shape] == "" {
+			c.upserts[shape] = sqlite.Upsert(t.Name, t.ColumnNames(), t.KeyLength, shape.rows,
+				t.ConflictAction("max", "min"))
+		}
+		if err := c.Exec(ctx, c.upserts[shape], values[:shape.rows*width]...); err != nil {
+			return err
+		}
+		values = values[shape.rows*width:]
+	}
+	return nil
+}
+
+func (c *sqliteConn) Query(ctx context.Context, query string, args []any, visit RowVisitor) error {
+	s, err := c.prepare(ctx, query)
+	if err != nil {
+		return err
+	}
+	rows, err := s.QueryContext(ctx, args...)
+	if err != nil {
+		return fmt.Errorf("running %.60q: %w", query, err)
+	}
+	return VisitRows(rows, visit)
+}
+
+func (c *sqliteConn) Commit() error { return c.Exec(context.Background(), "COMMIT") }
+
+func (c *sqliteConn) Rollback(ctx context.Context, _ error) {
+	_, _ = c.conn.ExecContext(ctx, "ROLLBACK") // fails if SQLite has already rolled back
+}
+
+func (c *sqliteConn) Close() error {
+	var errs []error
+	for _, statement := range c.statements {
+		errs = append(errs, statement.Close())
+	}
+	return errors.Join(append(errs, c.conn.Close())...)
+}
