@@ -40,6 +40,9 @@ func awkwardRecords() []record.Record {
 	}
 	for _, r := range records {
 		fill(reflect.ValueOf(r).Elem())
+		if task, ok := r.(*record.UserTask); ok {
+			task.Key = 9 // labels need unique owners
+		}
 	}
 	return append(records, // for the partial indexes
 		&record.UserTask{Key: 8, State: "CREATED", Assignee: awkwardText},
