@@ -52,6 +52,8 @@ SHORTENED := ./client ./dmn ./internal/engine ./internal/readmodel/search
 test-integration: export PATH := $(CURDIR)/bin/seaweedfs/bin:$(CURDIR)/bin/azurite/node_modules/.bin:$(PATH)
 test-integration: test-servers ## Run the public clients, the built binary, multi-node and short crash tests (needs Node, Python, Java, Maven)
 	$(GO) test -tags integration -timeout 30m ./internal/cluster ./objectstore ./test/... $(SHORTENED)
+	TUTTI_TEST_BACKEND=postgres $(GO) test -tags integration -timeout 30m ./internal/readmodel/... \
+		./internal/postgres/readmodel ./internal/postgres/pgtest
 	$(GO) -C tools test -tags integration -run TestInstallGuide ./release
 	@for program in node npm python3 java mvn weed azurite-blob; do \
 		command -v $$program >/dev/null || echo "SKIPPED: the tests that need $$program"; done
@@ -74,8 +76,8 @@ MILLION  ?= bin/million
 .PHONY: bench-search
 bench-search: ## Measure searches, with every filter and sort field, over one million instances
 	@mkdir -p $(MILLION)
-	TUTTI_MILLION=$(abspath $(MILLION)) $(GO) test -run '^$$' -bench 'Million$(SEARCHES)' -benchtime 1x -timeout 1h \
-		./internal/readmodel/search
+	TUTTI_MILLION=$(abspath $(MILLION)) $(GO) test -tags integration -run '^$$' -bench 'Million$(SEARCHES)' \
+		-benchtime 1x -timeout 1h ./internal/readmodel/search
 
 .PHONY: api-coverage
 api-coverage: build ## List the implemented API operations and the responses that no test covers
