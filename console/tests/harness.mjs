@@ -112,7 +112,7 @@ export function setUpConsole(prepare = async () => {}, ...settings) {
 
   s.open = (path) => s.page.goto(s.url + path)
   s.confirm = (name) => s.page.getByRole('dialog').getByRole('button', { name }).click()
-  s.call = async (method, path, body) => {
+  const send = async (method, path, body) => {
     const form = body instanceof FormData
     logRequest(method, `${s.url}/v2${path}`)
     const response = await fetch(`${s.url}/v2${path}`, {
@@ -126,6 +126,13 @@ export function setUpConsole(prepare = async () => {}, ...settings) {
     const text = await response.text()
     if (!response.ok) throw new Error(`${method} ${path} returned ${response.status}: ${text}`)
     return text && JSON.parse(text)
+  }
+  // Calls share a few queues: on a busy machine, hundreds of new connections exceed the server's timeout for headers.
+  const queues = Array(8).fill(Promise.resolve())
+  s.call = (...request) => {
+    const response = queues.shift().then(() => send(...request))
+    queues.push(response.catch(() => {}))
+    return response
   }
   s.post = (path, body = {}) => s.call('POST', path, body)
   s.deploy = (...files) => {
