@@ -59,11 +59,14 @@ test-integration: test-servers ## Run the public clients, the built binary, mult
 		command -v $$program >/dev/null || echo "SKIPPED: the tests that need $$program"; done
 
 .PHONY: test-servers
-test-servers: ## Install SeaweedFS (needs micromamba) and Azurite (needs npm) into bin/ for the integration tests
+test-servers: ## Install Kafka (needs Maven), SeaweedFS (needs micromamba) and Azurite (needs npm) into bin/ for the integration tests
 	@if [ ! -x bin/seaweedfs/bin/weed ] && command -v micromamba >/dev/null; then \
 		micromamba create -q -y -p $(CURDIR)/bin/seaweedfs -c conda-forge seaweedfs=4.18; fi
 	@if [ ! -x bin/azurite/node_modules/.bin/azurite-blob ] && command -v npm >/dev/null; then \
 		npm install --silent --prefix bin/azurite azurite@3.35.0; fi
+	@if [ ! -d bin/kafka ] && command -v mvn >/dev/null; then \
+		mvn -q -B -f test/export/testdata/kafka/pom.xml dependency:copy-dependencies \
+			-DoutputDirectory=$(CURDIR)/bin/kafka.new && mv bin/kafka.new bin/kafka; fi
 
 .PHONY: bench
 bench: build ## Benchmark a temporary server and print the result as JSON

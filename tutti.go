@@ -328,6 +328,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 	routes = g.api.ConsoleIdentity("/console/identity", routes)
 	routes = g.api.SavedFilters("/console/saved-filters", routes)
 	routes = g.api.Permissions("/console/permissions", routes)
+	routes = g.api.Exporters("/console/exporters", routes)
 	g.handler = g.api.Sessions(routes)
 	return nil
 }

@@ -77,6 +77,7 @@ type Config struct {
 
 	Connectors Connectors
 	Secrets    Secrets
+	Exporters  map[string]Exporter // by normalized name
 
 	DocumentStore  string                   // name of the default store
 	DocumentStores map[string]DocumentStore // additional stores by name
@@ -139,7 +140,7 @@ func Load(from Sources) (Config, []Warning, error) {
 			return Config{}, nil, fmt.Errorf("--%s: %w", s.flag, err)
 		}
 	}
-	if err := errors.Join(c.validateSecurity(), c.completeStores(env)); err != nil {
+	if err := errors.Join(c.validateSecurity(), c.completeStores(env), c.validateExporters()); err != nil {
 		return Config{}, nil, err
 	}
 	c.GlobalListeners = validListeners(c.GlobalListeners)
@@ -201,6 +202,12 @@ func applyKey(c *Config, k key) (warning string, err error) {
 		return "", nil
 	}
 	if handled, err := c.applyIdentityKey(k.normalized, k.value); handled {
+		if err != nil {
+			return "", fmt.Errorf("%s: %s: %w", k.source, k.name, err)
+		}
+		return "", nil
+	}
+	if handled, err := c.applyExporterKey(k); handled {
 		if err != nil {
 			return "", fmt.Errorf("%s: %s: %w", k.source, k.name, err)
 		}

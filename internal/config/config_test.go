@@ -345,7 +345,7 @@ func TestSettingsTableIsComplete(t *testing.T) {
 			t.Errorf("%s is not found by its variable %s", s.Name, s.Env)
 		}
 	}
-	fields := -1 // TLS.Off is set only by a Camunda 8 alias
+	fields := len(exportSettings) - 2 // exportSettings share one field; TLS.Off is set only by a Camunda 8 alias
 	for _, group := range []any{Config{}, OIDC{}, TLS{}, Connectors{}, Secrets{}} {
 		fields += reflect.TypeOf(group).NumField()
 	}

@@ -62,7 +62,7 @@ var ignoredKeys = []struct {
 	{"camunda.identity", "ignored: the built-in console replaces this application"},
 	{"camunda.connectors", "ignored: use tutti.connectors"},
 	{"camunda.connector", "ignored: use tutti.connectors"},
-	{"zeebe.broker.exporters", "ignored: the read model is built in and needs no exporter"},
+	{"zeebe.broker.exporters", "ignored: the read model needs no exporter; for Kafka and webhooks use tutti.exporters"},
 	{"zeebe.broker.network", "ignored: use tutti.listen, tutti.grpc and tutti.management"},
 	{"zeebe.broker.gateway", "ignored: only the gRPC address and port are configurable"},
 	{"zeebe.broker.cluster", "ignored: only the peers and the partition count are configurable"},

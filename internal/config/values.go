@@ -195,13 +195,17 @@ func checkPort(port string) error {
 }
 
 func sizeSetter(field func(*Config) *int64) func(*Config, string) error {
+	return boundedSizeSetter(field, "1GB")
+}
+
+func boundedSizeSetter(field func(*Config) *int64, limit string) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		n, err := ParseSize(value)
 		if err != nil {
 			return err
 		}
-		if n < 1024 || n > 1<<30 {
-			return fmt.Errorf("expected a size from 1KB to 1GB, found %q", value)
+		if most, _ := ParseSize(limit); n < 1024 || n > most {
+			return fmt.Errorf("expected a size from 1KB to %s, found %q", limit, value)
 		}
 		*field(c) = n
 		return nil

@@ -73,7 +73,7 @@ func newTestCluster(partitions int32) *testCluster {
 		p := &testPartition{
 			number: n,
 			kv:     state.NewMemory(),
-			engine: commands.NewEngine(engine.Options{Partition: n, Partitions: partitions}),
+			engine: commands.NewEngine(engine.Options{Partition: n, Partitions: partitions, EventKinds: ^record.KindSet(0)}),
 		}
 		checkSuspended := tc.suspensionChecker()
 		p.engine.Tuning().OnEmit = func(r record.Record) {
@@ -143,7 +143,11 @@ func (tc *testCluster) transact(p *testPartition, work func(*engine.Tx)) {
 
 // applyOutcome performs the side effects of a transaction.
 func (tc *testCluster) applyOutcome(p *testPartition, out *engine.Outcome) {
-	for _, r := range out.Records {
+	records, events := record.SplitEvents(out.Records)
+	if events != nil && !tc.skipChecks {
+		tc.checkEvents(records, events.List)
+	}
+	for _, r := range records {
 		tc.project(r)
 	}
 	for _, r := range out.Replies {

@@ -124,6 +124,8 @@ func (su *Suspensions) lift(n *Node) {
 	su.tx.Records.EmitInstance(n, StateActive)
 	if wasSuspended && n.Instance.Stage != state.Terminate {
 		su.tx.Records.AddEvent(record.Resumed)
+	} else if wasSuspended {
+		su.tx.Records.AddEvent(record.Updated)
 	}
 	su.tx.Schedule(n.Instance.Root, Step{Op: opReleaseDeferred, Key: n.Instance.Key})
 }

@@ -17,6 +17,16 @@ groups:
         expr: tutti_read_model_lag_seconds > 10
         for: 5m
         annotations: {summary: "The read model lags by {{ $value | humanizeDuration }}."}
+      - alert: TuttiExporterLag
+        expr: max by (job, exporter) (tutti_exporter_lag_seconds) > 60
+        for: 5m
+        annotations: {summary: "The exporter {{ $labels.exporter }} lags by {{ $value | humanizeDuration }}."}
+      - alert: TuttiExporterSkippedEvents
+        # The second condition covers a gap that is found before the first scrape.
+        expr: >-
+          increase(tutti_exporter_skipped_batches_total[1h]) > 0 or
+          (tutti_exporter_skipped_batches_total > 0 unless tutti_exporter_skipped_batches_total offset 1h)
+        annotations: {summary: "The exporter {{ $labels.exporter }} skipped events. Resynchronize its consumers."}
       - alert: TuttiBackpressure
         expr: rate(zeebe_dropped_request_count_total[5m]) > 0
         for: 10m

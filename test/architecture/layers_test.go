@@ -31,9 +31,9 @@ var layers = [][]string{
 	{"internal/cluster"},
 	{"internal/gateway/rest", "internal/gateway/console", "internal/gateway/grpc", "internal/gateway/mcp",
 		"internal/gateway/docsite"},
-	{""}, // package tutti, the module's root
+	{"", "internal/exporter"}, // "" is package tutti, which must not link the Kafka client
 	{"tuttitest", "internal/cli/bench", "internal/cli/demo", "test/install", "test/cli", "test/clients", "test/crash",
-		"test/packaging", "test/upgrade"},
+		"test/export", "test/packaging", "test/upgrade"},
 	{"internal/cli"},
 	{"cmd/tutti", "examples/worker", "examples/usertask", "examples/embedded"},
 }

@@ -126,6 +126,7 @@ func TestDashboardQueriesMatchExportedMetrics(t *testing.T) {
 		t.Fatal(err)
 	}
 	lines, checked := strings.Split(string(body), "\n"), 0
+	lines = append(lines, exporterMetrics(t)...)
 	for _, query := range dashboardQueries(t) {
 		for _, part := range selected.FindAllStringSubmatch(query, -1) {
 			checked++

@@ -22,11 +22,13 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/connector"
+	"github.com/tutti-io/tutti/internal/exporter"
 	"github.com/tutti-io/tutti/internal/gateway/basepath"
 	"github.com/tutti-io/tutti/internal/gateway/grpc"
 	"github.com/tutti-io/tutti/internal/gateway/management"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
 	"github.com/tutti-io/tutti/internal/storage/backup"
+	"github.com/tutti-io/tutti/internal/stream"
 	"github.com/tutti-io/tutti/objectstore"
 )
 
@@ -142,6 +144,7 @@ type server struct {
 	grpc               *grpc.Server
 	connectors         *connector.Connectors // nil if connectors are off
 	traces             *tutti.TraceExporter  // nil if tracing is off
+	exporters          []*stream.Exporter
 	failed             chan error
 	lifecycle          lifecycle
 	authEnabled        bool
@@ -217,6 +220,10 @@ func startServer(
 	if o.Replication, err = s.peerOptions(ctx); err != nil {
 		return nil, err
 	}
+	if s.exporters, err = exporter.Open(ctx, cfg.Exporters, slog.Default()); err != nil {
+		return nil, err
+	}
+	o.Exporters = s.exporters
 	o.Traces = s.startTraces(registry)
 	cluster, err := tutti.Open(o)
 	if err != nil {
@@ -381,6 +388,7 @@ func (s *server) stop() error {
 	}
 	<-calls
 	s.stopTraces(ctx)
+	exporter.Close(s.exporters)
 	if s.management != nil {
 		_ = s.management.Close()
 	}
@@ -394,6 +402,7 @@ func (s *server) stop() error {
 // abortStart releases the listeners and background services after a failed start.
 func (s *server) abortStart() {
 	s.stopTraces(context.Background())
+	exporter.Close(s.exporters)
 	if s.backups != nil {
 		s.backups.Close()
 	}

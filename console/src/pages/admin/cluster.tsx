@@ -6,6 +6,7 @@ import { QueryStatus } from '../../components/query-status'
 import { withBasePath } from '../../lib/base-path'
 import { serverNow } from '../../lib/clock'
 import { formatBytes, formatCount, plural } from '../../lib/format'
+import { Exporters } from './exporters'
 import { AdminSection } from './layout'
 
 // Broker is a cluster node in the topology response.
@@ -58,6 +59,7 @@ export function Cluster() {
             </div>
           </dl>
           {can('getUsageMetrics') && <Usage />}
+          {serverInfo.hasConsoleRoutes && can('getExportingStatus') && <Exporters />}
           {data.brokers.map((b) => (
             <Node key={b.nodeId} broker={b} status={nodes.find((n) => n.nodeId === b.nodeId)} />
           ))}
