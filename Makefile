@@ -30,11 +30,8 @@ run: build ## Start a server on 127.0.0.1:8080 with its data in ./data
 	@exec bin/tutti serve $(ARGS)
 
 .PHONY: cluster
-cluster: build ## Start a local three-node cluster on ports 8081 to 8083, with data in ./data-1 to ./data-3
-	@trap 'kill 0' INT TERM; for i in 1 2 3; do \
-		bin/tutti serve --data data-$$i --listen 127.0.0.1:808$$i --management 127.0.0.1:960$$i --grpc 127.0.0.1:2650$$i --partitions 3 \
-			--peers 127.0.0.1:26511,127.0.0.1:26512,127.0.0.1:26513 --node $$((i-1)) $(ARGS) 2>&1 | awk -v n=$$((i-1)) '{ print "node " n "  " $$0; fflush() }' & \
-	done; wait
+cluster: build ## Start a temporary PostgreSQL and three nodes on ports 8081 to 8083
+	@exec .ci/local-cluster $(ARGS)
 
 .PHONY: demo
 demo: build ## Run the example process
@@ -50,7 +47,7 @@ SHORTENED := ./client ./dmn ./internal/engine ./internal/readmodel/search
 
 .PHONY: test-integration
 test-integration: export PATH := $(CURDIR)/bin/seaweedfs/bin:$(CURDIR)/bin/azurite/node_modules/.bin:$(PATH)
-test-integration: test-servers ## Run the public clients, the built binary, multi-node and short crash tests (needs Node, Python, Java, Maven)
+test-integration: postgres test-servers ## Run the public clients, the built binary, multi-node and short crash tests (needs Node, Python, Java, Maven)
 	$(GO) test -tags integration -timeout 30m ./internal/cluster ./objectstore ./test/... $(SHORTENED)
 	TUTTI_TEST_BACKEND=postgres $(GO) test -tags integration -timeout 30m ./internal/readmodel/... \
 		./internal/postgres/readmodel ./internal/postgres/pgtest
@@ -67,6 +64,10 @@ test-servers: ## Install Kafka (needs Maven), SeaweedFS (needs micromamba) and A
 	@if [ ! -d bin/kafka ] && command -v mvn >/dev/null; then \
 		mvn -q -B -f test/export/testdata/kafka/pom.xml dependency:copy-dependencies \
 			-DoutputDirectory=$(CURDIR)/bin/kafka.new && mv bin/kafka.new bin/kafka; fi
+
+.PHONY: postgres
+postgres: ## Install PostgreSQL and PgBouncer (as root on Debian), or say how
+	@.ci/install-postgres pgbouncer >/dev/null
 
 .PHONY: bench
 bench: build ## Benchmark a temporary server and print the result as JSON
@@ -132,17 +133,13 @@ SIMULATE ?= 10m
 FUZZTIME ?= 60s
 
 .PHONY: crash
-crash: ## Kill a server ROUNDS times under load and check that no acknowledged command is lost
+crash: postgres ## Kill a server ROUNDS times under load and check that no acknowledged command is lost
 	$(GO) test -count=1 -v -timeout 1h ./internal/cluster/partition -everypoint
 	$(GO) test -count=1 -v -timeout 3h -tags integration ./test/crash -crash.rounds $(ROUNDS) -crash.seed 0
 
 .PHONY: simulation
 simulation: ## Simulate random processes, commands and faults for SIMULATE
 	TUTTI_SIMULATE=$(SIMULATE) $(GO) test -count=1 -v -timeout 24h -run 'TestSimulation$$' ./internal/engine
-
-.PHONY: simulation-consensus
-simulation-consensus: ## Simulate Raft under random faults for SIMULATE
-	TUTTI_SIMULATE=$(SIMULATE) $(GO) test -count=1 -v -timeout 24h -run 'TestSimulation$$' ./internal/cluster/consensus
 
 .PHONY: conformance
 conformance: ## Run the DMN TCK, if it is next to the checkout

@@ -23,8 +23,8 @@ const (
 	maxReopenWait      = 30 * time.Second       // for new requests, until they are rejected
 )
 
-// generation is the open stores with everything that is built on them. A purge or restore replaces the whole
-// generation, so no cache can outlive its data.
+// generation is the open stores with everything that is built on them. A purge, a restore or a new database session
+// replaces the whole generation, so no cache can outlive its data.
 type generation struct {
 	inner     *cluster.Cluster
 	api       *rest.API
@@ -42,13 +42,15 @@ func (c *Cluster) node() *cluster.Cluster { return c.latest.Load().inner }
 // caller must call gate.inFlight.Done.
 func (c *Cluster) enter(ctx context.Context) (*generation, *engine.Rejection) {
 	for {
-		g := c.serving.Load()
+		g, joinErr := c.serving.Load(), c.joinErr.Load()
 		switch {
 		case g.gate.enter():
 			return g, nil
 		case !g.isRetired.Load():
 			return nil, engine.Reject(engine.Unavailable,
 				"The cluster is shutting down and accepts no new requests; nothing was executed. Try again once it is back.")
+		case joinErr != nil:
+			return nil, engine.Reject(engine.Unavailable, "Nothing was executed, because %v.", *joinErr)
 		case c.reopenErr.Load() != nil:
 			return nil, engine.Reject(engine.Unavailable,
 				"A purge or restore failed; nothing was executed. Check the server's log and restart it.")
@@ -59,7 +61,7 @@ func (c *Cluster) enter(ctx context.Context) (*generation, *engine.Rejection) {
 		case <-ctx.Done():
 		case <-time.After(maxReopenWait):
 		}
-		return nil, engine.Reject(engine.Unavailable, "A purge or restore is running; nothing was executed. Try again.")
+		return nil, engine.Reject(engine.Unavailable, "The node is reloading its data; nothing was executed. Try again.")
 	}
 }
 
@@ -139,5 +141,7 @@ func (k collector) Collect(ch chan<- prometheus.Metric) {
 	if g := k.c.serving.Load(); g.gate.enter() {
 		defer g.gate.inFlight.Done()
 		g.inner.Collector().Collect(ch)
+	} else if k.c.joinErr.Load() != nil {
+		ch <- cluster.DatabaseDownMetric()
 	}
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/console"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
+	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/backup"
 	"github.com/tutti-io/tutti/internal/storage/datadir"
 	"github.com/tutti-io/tutti/internal/storage/document"
@@ -112,8 +113,8 @@ type Options struct {
 	// the cluster.
 	Traces *TraceExporter
 
-	// Replication, if set, makes this process one node of a multi-node cluster. It requires Data.
-	Replication *ReplicationOptions
+	// Database makes the tutti binary a node of a cluster on PostgreSQL, with Data as its cache. It is not a stable API.
+	Database *DatabaseOptions
 
 	// GlobalListeners replaces the listeners configured at the previous start. Listeners created through the API are kept.
 	GlobalListeners []GlobalListener
@@ -142,9 +143,6 @@ type OIDC = oidc.Config
 // DocumentStore configures a document store outside the data directory. objectstore.Config implements it.
 type DocumentStore = document.RemoteConfig
 
-// ReplicationOptions configures a node of a multi-node cluster. Every node stores all data and serves all requests.
-type ReplicationOptions = cluster.ReplicationOptions
-
 // NodeStatus describes a member of a multi-node cluster.
 type NodeStatus = cluster.NodeStatus
 
@@ -159,6 +157,8 @@ type Cluster struct {
 	latest      atomic.Pointer[generation]
 	serving     atomic.Pointer[generation] // lags behind latest while Options.OnDataReplaced runs
 	reopenErr   atomic.Pointer[error]      // set if the stores could not be opened after a purge or restore
+	joinErr     atomic.Pointer[error]      // set while the node fails to join its cluster again
+	background  *service.Group
 	closeOnce   sync.Once
 	closeErr    error
 }
@@ -177,19 +177,19 @@ func Open(o Options) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	if o.Partitions == 0 {
+	if o.Partitions == 0 && o.Database == nil {
 		o.Partitions = 1
 	}
-	if o.Partitions < 1 || o.Partitions > 1024 {
+	if o.Partitions < 0 || o.Partitions > 1024 {
 		return nil, fmt.Errorf("expected 1 to 1024 partitions, found %d", o.Partitions)
 	}
 	if o.Logger == nil {
 		o.Logger = slog.Default()
 	}
-	if o.Replication != nil && o.Data == "" {
-		return nil, errors.New("a node of a multi-node cluster requires a data directory")
+	if o.Database != nil && (o.Data == "" || o.RebuildSearch) {
+		return nil, errors.New("--database needs a cache directory in --data, and cannot be combined with --reindex")
 	}
-	c := &Cluster{options: o, idPattern: idPattern}
+	c := &Cluster{options: o, idPattern: idPattern, background: service.NewGroup()}
 	contextPath, err := basepath.Parse(o.ContextPath)
 	if err := errors.Join(err, rest.CheckOrigins(o.CORSOrigins)); err != nil {
 		return nil, err
@@ -199,37 +199,51 @@ func Open(o Options) (*Cluster, error) {
 			return nil, err
 		}
 	}
-	if o.Data != "" {
-		lock, err := datadir.Lock(o.Data)
-		if err != nil {
-			return nil, err
-		}
-		c.lock = lock
+	open := c.openSingleNode
+	if o.Database != nil {
+		open = c.openMember
 	}
-	c.maintenance = maintenance.New(maintenance.Options{
-		Dir: o.Data, Partitions: int32(o.Partitions), Replicated: o.Replication != nil, Backups: o.Backups,
-		Logger: o.Logger, Reopen: c.reopen,
-		SetRecovering: func(recovering bool) { c.node().SetRecovering(recovering) },
-	})
-	if err := c.maintenance.Load(); err != nil {
+	if err := open(); err != nil {
 		return nil, errors.Join(err, c.unlock())
 	}
-	g, err := c.openGeneration(o)
-	if err != nil {
-		return nil, errors.Join(err, c.unlock())
-	}
-	c.latest.Store(g)
-	c.serving.Store(g)
 	c.handler = rest.StripPhysicalTenant(rest.Protect(o.Hosts, http.HandlerFunc(c.serveHTTP)))
 	c.handler = rest.TrustProxies(o.TrustedProxies, rest.AllowOrigins(o.CORSOrigins, c.handler))
 	c.handler = basepath.Handler(contextPath, o.TrustedProxies, c.handler)
 	return c, nil
 }
 
+// openSingleNode opens the data directory, or the stores in memory.
+func (c *Cluster) openSingleNode() (err error) {
+	o := c.options
+	if o.Data != "" {
+		if c.lock, err = datadir.Lock(o.Data); err != nil {
+			return err
+		}
+	}
+	c.maintenance = maintenance.New(maintenance.Options{
+		Dir: o.Data, Partitions: int32(o.Partitions), Backups: o.Backups, Logger: o.Logger, Reopen: c.reopen,
+		SetRecovering: func(recovering bool) { c.node().SetRecovering(recovering) },
+	})
+	if err := c.maintenance.Load(); err != nil {
+		return err
+	}
+	g, err := c.openGeneration(o)
+	c.latest.Store(g)
+	c.serving.Store(g)
+	return err
+}
+
 // openGeneration opens the stores and builds the API on them.
 func (c *Cluster) openGeneration(o Options) (*generation, error) {
-	control := c.maintenance.State()
-	if o.Data != "" {
+	var database *cluster.DatabaseOptions
+	var control datadir.Control
+	if o.Database != nil {
+		database = &o.Database.DatabaseOptions
+	} else {
+		control = c.maintenance.State()
+	}
+	hasDataDir := o.Data != "" && database == nil
+	if hasDataDir {
 		if err := datadir.Upgrade(o.Data, !o.NoUpgradeCopy, o.Logger); err != nil {
 			return nil, err
 		}
@@ -247,7 +261,7 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		RebuildSearch:        o.RebuildSearch,
 		UniqueBusinessIDs:    o.UniqueBusinessIDs,
 		GatewayDocumentOrder: o.GatewayDocumentOrder,
-		Replication:          o.Replication,
+		Database:             database,
 		Traces:               o.Traces,
 		Exporters:            o.Exporters,
 		ExportingStatus:      c.maintenance.ExportingStatus,
@@ -263,7 +277,7 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		return nil, err
 	}
 	g := &generation{inner: inner, replaced: make(chan struct{})}
-	if o.Data != "" {
+	if hasDataDir {
 		if err := datadir.RecordFormats(o.Data, o.Version); err != nil {
 			return nil, errors.Join(err, inner.Close())
 		}
@@ -299,11 +313,14 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 // API.
 func (g *generation) buildHandler(o Options) (err error) {
 	handlers := g.api.Handlers()
+	if o.Database != nil {
+		o.Data = "PostgreSQL"
+	}
 	g.console, err = console.New(console.Options{
 		Store: g.inner.Store(), Reader: search.NewReader(g.inner.Store(), o.RequestTimeout).For(search.FullAccess()),
 		CurrentView:    g.api.CurrentView,
 		Now:            g.inner.Now,
-		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: o.Partitions},
+		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: int(g.inner.PartitionCount())},
 		DiskSpace:      func() (uint64, bool) { return g.inner.FreeDiskBytes(), g.inner.DiskWarning() != "" },
 		Timers:         g.inner.Timers,
 		OpenSimulation: o.openSimulation,
@@ -383,20 +400,21 @@ func (c *Cluster) SeedIdentity(ctx context.Context, entries ...identity.Entry) e
 			&globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.latest.Load().api.ExternalTypes()})
 		var rejection *engine.Rejection
 		if !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted &&
-			rejection.Code != engine.DeadlineExceeded {
+			rejection.Code != engine.Unavailable && rejection.Code != engine.DeadlineExceeded {
 			return err
 		}
 		select {
 		case <-time.After(100 * time.Millisecond):
+		case <-c.node().SessionEnded():
+			return err
 		case <-ctx.Done():
 			return err
 		}
 	}
 }
 
-// ReopenRequired returns a channel that is closed when this node has fallen so far behind that it downloaded a
-// snapshot. Close the cluster and open it again to install the snapshot. The channel is nil for a single node.
-func (c *Cluster) ReopenRequired() <-chan struct{} { return c.node().ReopenRequired() }
+// PartitionCount returns the number of partitions.
+func (c *Cluster) PartitionCount() int { return int(c.node().PartitionCount()) }
 
 // Nodes returns the members of a multi-node cluster ordered by number, or nil for a single node.
 func (c *Cluster) Nodes(ctx context.Context) []NodeStatus { return c.node().Nodes(ctx) }
@@ -404,11 +422,6 @@ func (c *Cluster) Nodes(ctx context.Context) []NodeStatus { return c.node().Node
 // MovePartition makes node the leader of partition and waits for the transfer.
 func (c *Cluster) MovePartition(ctx context.Context, partition, node int32) error {
 	return c.node().MovePartition(ctx, partition, node)
-}
-
-// RemoveNode permanently removes a node from the cluster. It can rejoin only with an empty data directory.
-func (c *Cluster) RemoveNode(ctx context.Context, node int32) error {
-	return c.node().RemoveNode(ctx, node)
 }
 
 // Handler returns the handler for the REST API under /v2 and, unless built with the noconsole tag, the console at /. It
@@ -426,6 +439,9 @@ func (c *Cluster) Health() Health {
 	if err := c.reopenErr.Load(); err != nil {
 		return Health{Components: map[string]string{"journal": (*err).Error()}}
 	}
+	if err := c.joinErr.Load(); err != nil {
+		return Health{Live: true, Components: map[string]string{"database": (*err).Error()}}
+	}
 	g := c.serving.Load()
 	h := Health{Live: true, Components: map[string]string{"readModel": "", "journal": ""}}
 	for _, p := range g.inner.Partitions() {
@@ -435,12 +451,13 @@ func (c *Cluster) Health() Health {
 		}
 		h.Components["partition-"+strconv.Itoa(int(p.Number))] = text
 	}
-	replicationErr, restart := g.inner.ReplicationHealth()
-	if replicationErr != nil {
-		h.Components["nodes"] = replicationErr.Error()
+	if g.inner.HasDatabase() { // the node loads a failed partition again, and serves the others meanwhile
+		h.Live, h.Components["database"] = true, ""
 	}
-	h.Live = h.Live && !restart
-	h.Ready = h.Live && replicationErr == nil && !g.gate.isClosed()
+	h.Ready = h.Live && !g.gate.isClosed()
+	if err := g.inner.DatabaseErr(); err != nil {
+		h.Components["database"], h.Ready = err.Error(), false
+	}
 	if err := g.inner.JournalErr(); err != nil {
 		h.Components["journal"], h.Ready = err.Error(), false
 	}
@@ -476,7 +493,7 @@ func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
 	return idle, err
 }
 
-// Purge deletes all data of a single node, in memory or on disk, including users and sessions, and resets its clock.
+// Purge deletes all data of the cluster, including users and sessions, and resets its clock.
 // Requests that arrive meanwhile wait. Keys are not reused. Backups and documents in object storage are kept. Once the
 // purge has begun, it is not affected by ctx.
 func (c *Cluster) Purge(ctx context.Context) error {
@@ -509,6 +526,8 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error { return c.node
 func (c *Cluster) Close(ctx context.Context) error {
 	c.closeOnce.Do(func() {
 		c.maintenance.Close()
+		c.background.Stop()
+		c.background.Wait()
 		g := c.latest.Load()
 		g.console.Close()
 		c.closeErr = errors.Join(g.gate.drain(ctx, g.inner.Close), c.unlock())

@@ -26,6 +26,9 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error {
 	if c.opts.Dir == "" {
 		return fmt.Errorf("%w: the cluster keeps everything in memory", ErrNoBackup)
 	}
+	if c.member != nil {
+		return fmt.Errorf("%w: back up the database instead", ErrNoBackup)
+	}
 	if !c.snapshots.backupMu.TryLock() {
 		return fmt.Errorf("%w: another backup is in progress", ErrNoBackup)
 	}
@@ -35,7 +38,7 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error {
 	err := c.WaitApplied(ctx)
 	var dir string
 	if err == nil {
-		dir, err = c.snapshots.stage(ctx, true)
+		dir, err = c.snapshots.stage(ctx)
 	}
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrNoBackup, err)
@@ -46,7 +49,7 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error {
 	return nil
 }
 
-// snapshotter makes consistent copies of a node's stores, for backups and for lagging nodes.
+// snapshotter makes consistent copies of a node's stores for backups.
 type snapshotter struct {
 	c        *Cluster
 	backupMu sync.Mutex // allows one backup at a time
@@ -54,14 +57,14 @@ type snapshotter struct {
 }
 
 // stage copies the stores into a new staging directory, so that a slow reader of the archive holds no lock on them.
-func (s *snapshotter) stage(ctx context.Context, documents bool) (dir string, err error) {
+func (s *snapshotter) stage(ctx context.Context) (dir string, err error) {
 	if err := s.checkSpace(); err != nil {
 		return "", err
 	}
 	if dir, err = os.MkdirTemp(s.c.opts.Dir, stagingDirPrefix+"-"); err != nil {
 		return "", err
 	}
-	if err = s.copyStores(ctx, dir, documents); err != nil {
+	if err = s.copyStores(ctx, dir); err != nil {
 		err = errors.Join(err, os.RemoveAll(dir))
 	}
 	return dir, err
@@ -91,7 +94,7 @@ func (s *snapshotter) checkSpace() error {
 
 // copyStores copies the read model and then the journal. Trimming is paused so that the journal keeps the batches that
 // the read model's copy lacks.
-func (s *snapshotter) copyStores(ctx context.Context, dir string, documents bool) error {
+func (s *snapshotter) copyStores(ctx context.Context, dir string) error {
 	s.trimMu.Lock()
 	defer s.trimMu.Unlock()
 	ctx, cancel := s.c.background.WithStop(ctx) // Close waits for this function
@@ -104,14 +107,6 @@ func (s *snapshotter) copyStores(ctx context.Context, dir string, documents bool
 	}
 	journal := filepath.Join(dir, "journal")
 	takeDocuments := func() error {
-		if !documents {
-			return nil
-		}
-		if s.c.raft != nil {
-			if err := s.c.raft.documents.reconcileNow(ctx); err != nil {
-				return err
-			}
-		}
 		return s.c.documents.Copy(ctx, filepath.Join(dir, documentsDir))
 	}
 	if err := takeDocuments(); err != nil { // documents may be deleted before the checkpoint

@@ -3,39 +3,10 @@ package cluster
 import (
 	"context"
 	"errors"
-	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
-
-const (
-	skewWarningThreshold = time.Second      // smallest skew that is logged
-	skewWarningInterval  = 10 * time.Minute // time between repeated warnings
-)
-
-// clockSkew returns the largest amount by which a partition's last batch is ahead of the local clock, and that
-// partition's leader. A clock that is behind cannot be distinguished from a delayed batch.
-func (n *raftNode) clockSkew() (by time.Duration, owner uint64) {
-	now := n.c.Now()
-	for _, handle := range n.c.partitions {
-		if other := time.Duration(n.c.journal.Time(handle.number)-now) * time.Millisecond; other > by {
-			by, owner = other, n.c.journal.Owner(handle.number).Node
-		}
-	}
-	return by, owner
-}
-
-// warnOnClockSkew logs a warning if another node's clock is ahead, since timers fire by the partition leader's clock.
-func (n *raftNode) warnOnClockSkew() {
-	by, owner := n.clockSkew()
-	if by < skewWarningThreshold || owner == n.id || !n.warned.IsZero() && time.Since(n.warned) < skewWarningInterval {
-		return
-	}
-	n.warned = time.Now()
-	n.c.opts.Logger.Warn("node clocks differ, so timers may fire early or late; synchronize them, for example with NTP",
-		"node", n.address(owner), "ahead", by.Round(time.Millisecond))
-}
 
 // MaxTime is the last millisecond of the year 9999, the latest time that the API can represent.
 const MaxTime = 253_402_300_799_999
@@ -43,7 +14,7 @@ const MaxTime = 253_402_300_799_999
 // Now returns the cluster time in Unix milliseconds: the system time, unless the clock is pinned or has an offset.
 func (c *Cluster) Now() int64 {
 	var meta state.Meta
-	_ = c.journal.View(1, func(tx *state.Tx) { meta = tx.Meta() })
+	_ = c.viewGlobals(func(tx *state.Tx) { meta = tx.Meta() })
 	return meta.Now(c.opts.Now())
 }
 
@@ -53,7 +24,7 @@ func (c *Cluster) AdvanceClock(ctx context.Context, millis int64) error {
 	c.clockMu.Lock()
 	defer c.clockMu.Unlock()
 	var meta state.Meta
-	if err := errors.Join(c.WaitApplied(ctx), c.journal.View(1, func(tx *state.Tx) { meta = tx.Meta() })); err != nil {
+	if err := errors.Join(c.WaitApplied(ctx), c.viewGlobals(func(tx *state.Tx) { meta = tx.Meta() })); err != nil {
 		return err
 	}
 	if now := meta.Now(c.opts.Now()); millis < -now || millis > MaxTime-now {
@@ -65,6 +36,6 @@ func (c *Cluster) AdvanceClock(ctx context.Context, millis int64) error {
 	if meta.ClockPinned {
 		cmd = &engine.PinClock{At: meta.Clock + millis}
 	}
-	_, err := c.executeOnAll(ctx, engine.Caller{}, cmd)
+	_, err := c.changeGlobals(ctx, func() (any, error) { return c.executeOnAll(ctx, engine.Caller{}, cmd) })
 	return err
 }

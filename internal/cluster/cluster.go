@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +14,6 @@ import (
 
 	"github.com/tutti-io/tutti/feel"
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/cluster/consensus"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -58,8 +58,8 @@ type Options struct {
 	Exporters       []*stream.Exporter
 	ExportingStatus func() string // see stream.Options.Status; required with Exporters
 
-	Replication *ReplicationOptions // nil for a single node
-	APIAddress  string              // REST address advertised to other nodes
+	Database   *DatabaseOptions // nil for a single node
+	APIAddress string           // REST address advertised to other nodes
 
 	// DocumentStores lists additional document stores by name. A nil entry is an alias of the built-in store.
 	DocumentStores map[string]document.RemoteConfig
@@ -68,25 +68,26 @@ type Options struct {
 
 // Cluster is the local node: it owns the stores and partitions and routes commands. It is safe for concurrent use.
 type Cluster struct {
-	opts        Options
-	disk        *disk.Monitor // nil for an in-memory cluster
-	journal     *journal.Journal
-	id          string // cluster id stored in the journal
-	store       *projection.Store
-	documents   *document.Store
-	buckets     map[string]document.Remote // document stores by name; a nil value means the built-in store
-	partitions  []*partitionHandle
-	raft        *raftNode // nil for a single node
-	relays      []*outboxRelay
-	jobs        jobPoller
-	directory   atomic.Pointer[identity.Directory]
-	accessCache accessCache
-	onSearches  atomic.Pointer[func([]int64)]
-	roundRobin  atomic.Uint32
-	snapshots   snapshotter
-	background  *service.Group
-	relayGroup  *service.Group // stopped after the partitions, which send messages until they close
-	tasks       taskSet
+	opts              Options
+	disk              *disk.Monitor    // nil for an in-memory cluster
+	journal           *journal.Journal // nil with a database
+	member            *member          // nil without a database
+	id                string
+	store             *projection.Store
+	documents         *document.Store
+	databaseDocuments document.Remote            // replaces documents, except for drafts; nil without a database
+	buckets           map[string]document.Remote // document stores by name; a nil value means the built-in store
+	handles           atomic.Pointer[[]*partitionHandle]
+	peerList          atomic.Pointer[[]*peer]
+	routing           atomic.Pointer[state.Routing]
+	jobs              jobPoller
+	directory         atomic.Pointer[identity.Directory]
+	accessCache       accessCache
+	onSearches        atomic.Pointer[func([]int64)]
+	roundRobin        atomic.Uint32
+	snapshots         snapshotter
+	background        *service.Group
+	tasks             taskSet
 
 	exporters    *stream.Runner
 	exportSource *stream.JournalSource // nil without exporters
@@ -97,19 +98,10 @@ type Cluster struct {
 	isRetired    atomic.Bool // see Retire
 }
 
-// Open opens the stores, replays the journal into the read model and starts the partitions. With replication it blocks
-// until the node has caught up with a quorum.
+// Open opens the stores, replays the journal into the read model and starts the partitions. With a database it joins
+// the cluster instead, and may return a *JoinError.
 func Open(o Options) (*Cluster, error) {
-	for {
-		c, err := open(o)
-		if !errors.Is(err, ErrReopen) { // ErrReopen: a downloaded snapshot is ready to install
-			return c, err
-		}
-	}
-}
-
-func open(o Options) (*Cluster, error) {
-	if o.Partitions < 1 {
+	if o.Partitions < 1 && o.Database == nil {
 		o.Partitions = 1
 	}
 	if o.Logger == nil {
@@ -118,86 +110,73 @@ func open(o Options) (*Cluster, error) {
 	if o.Now == nil {
 		o.Now = func() int64 { return time.Now().UnixMilli() }
 	}
-	c := &Cluster{opts: o, background: service.NewGroup(), relayGroup: service.NewGroup()}
+	c := &Cluster{opts: o, background: service.NewGroup()}
+	c.handles.Store(new([]*partitionHandle))
+	c.peerList.Store(new([]*peer))
 	c.snapshots.c = c
 	c.isRecovering.Store(o.Recovering)
 	polling, endPolls := context.WithCancel(c.background.Context())
 	c.endPolls = endPolls
-	c.jobs = jobPoller{access: c.Access, stopping: polling.Done(), logger: o.Logger}
+	c.jobs = jobPoller{c: c, stopping: polling.Done()}
 	if err := c.openBuckets(); err != nil {
 		return nil, err
 	}
 	if err := c.watchDisk(); err != nil {
 		return nil, err
 	}
-	err := c.checkNode()
-	if err == nil && o.Replication != nil {
-		err = c.openRaftNode()
+	openStorage, startPartitions := storeOpener{c}.openStores, c.openPartitions
+	if o.Database != nil {
+		openStorage, startPartitions = c.join, func() error { return c.member.start() }
 	}
-	if err == nil {
-		err = c.openStores()
+	openDocuments := func() error { return c.openDocuments(o.FS) }
+	for _, step := range []func() error{openStorage, openDocuments, c.openExporters, startPartitions} {
+		if err := step(); err != nil {
+			return nil, errors.Join(err, c.Close())
+		}
 	}
-	if err == nil {
-		err = c.openDocuments(o.FS)
-	}
-	if err == nil {
-		err = c.openExporters()
-	}
-	if err != nil {
-		return nil, errors.Join(err, c.Close())
-	}
-	c.disk.BlockWhenFull()
-	if err := c.journal.View(1, func(tx *state.Tx) { c.directory.Store(engine.ReadDirectory(tx)) }); err != nil {
-		return nil, errors.Join(err, c.Close())
-	}
-	for n := int32(1); n <= o.Partitions; n++ {
-		c.relays = append(c.relays, newOutboxRelay(c, n))
-	}
-	if err := c.openPartitions(); err != nil {
-		return nil, errors.Join(err, c.Close())
-	}
-	for _, relay := range c.relays {
-		c.relayGroup.Go(relay.run)
-	}
-	keeper := &housekeeper{
-		opts:      c.opts,
-		journal:   c.journal,
-		store:     c.store,
-		documents: c.documents,
-		exporters: c.exporters,
-		raft:      c.raft,
-		trimMu:    &c.snapshots.trimMu,
-	}
-	keeper.start(c.background)
+	(&housekeeper{c: c}).start()
+	c.background.Every(sweepInterval, c.jobs.sweep)
 	c.background.Go(c.probeBuckets)
 	return c, nil
 }
 
-// openPartitions starts all partitions on a single node. With replication it starts Raft, which assigns them.
+// openPartitions starts all partitions of a single node.
 func (c *Cluster) openPartitions() error {
-	for n := int32(1); n <= c.opts.Partitions; n++ {
-		c.partitions = append(c.partitions, &partitionHandle{c: c, number: n})
+	c.disk.BlockWhenFull()
+	err := c.viewGlobals(func(tx *state.Tx) {
+		c.directory.Store(engine.ReadDirectory(tx))
+		c.routing.Store(new(cmp.Or(tx.Meta().Routing, state.NewRouting(1, c.opts.Partitions))))
+	})
+	if err != nil {
+		return err
 	}
-	c.jobs.partitions = c.partitions
-	if c.raft != nil {
-		return c.raft.start()
-	}
-	for _, s := range c.partitions {
-		p, err := c.openPartition(s, 0)
-		if err != nil {
+	c.addHandles(int(c.opts.Partitions))
+	for _, h := range c.partitions() {
+		o := c.partitionOptions(h.number)
+		o.Journal, o.OnIdentityChange = c.journal, c.directory.Store
+		if err := c.startJournalExport(&o); err != nil {
 			return err
 		}
-		s.local.Store(p)
+		if _, err := h.open(o); err != nil {
+			return err
+		}
 	}
 	return nil
 }
 
-// openPartition starts a partition on this node for the given leader epoch.
-func (c *Cluster) openPartition(s *partitionHandle, epoch int64) (*partition.Partition, error) {
+// viewGlobals calls read with this node's copy of the state of partition 1.
+func (c *Cluster) viewGlobals(read func(*state.Tx)) error {
+	if c.member != nil {
+		return c.member.follower.view(read)
+	}
+	return c.journal.View(1, read)
+}
+
+// partitionOptions returns the options that do not depend on where the partition is stored.
+func (c *Cluster) partitionOptions(number int32) partition.Options {
 	o := partition.Options{
-		Number:               s.number,
-		Partitions:           c.opts.Partitions,
-		Journal:              c.journal,
+		Number:               number,
+		Partitions:           c.PartitionCount(),
 		Now:                  c.opts.Now,
 		Logger:               c.opts.Logger,
 		Expressions:          feel.Limits{Time: c.opts.ExpressionTimeout},
@@ -205,33 +184,28 @@ func (c *Cluster) openPartition(s *partitionHandle, epoch int64) (*partition.Par
 		IDPattern:            c.opts.IDPattern,
 		GatewayDocumentOrder: c.opts.GatewayDocumentOrder,
 		KeyFloor:             c.opts.KeyFloor,
-		Paused:               c.opts.Recovering,
+		Paused:               c.isRecovering.Load(),
 		Lag:                  c.store.Lag,
 		CheckSpace:           c.checkDiskSpace,
-		Deliver:              c.relays[s.number-1].send,
 		OnBatchSearches:      c.startBatchSearches,
 		ClaimPolls:           c.jobs.claimPolls,
-	}
-	if err := c.startExport(&o); err != nil {
-		return nil, err
 	}
 	if c.opts.Traces != nil {
 		o.Traces = func(records []record.Record) { c.opts.Traces.Export(c.ID(), records) }
 	}
-	if c.raft != nil { // every node applies the other effects from the Raft log
-		o.Epoch, o.EncodeMetadata = epoch, encodeBatchMetadata
-		o.ConfirmLeadership = func() error { return c.raft.confirmLeadership(s.number, epoch) }
-		return partition.Open(o)
-	}
 	o.Feed = func(position int64, records []record.Record) error {
-		return c.store.Feed(projection.Batch{Partition: s.number, Position: position, Records: records})
+		return c.store.Feed(projection.Batch{Partition: number, Position: position, Records: records})
 	}
-	o.OnJobsAvailable, o.OnIdentityChange = c.jobs.polls.announce, c.directory.Store
-	return partition.Open(o)
+	o.OnJobsAvailable = func(queues []engine.JobQueue) { c.jobs.announce(number, queues) }
+	return o
 }
 
 // Close shuts the node down. Acknowledged commands are durable even without it.
 func (c *Cluster) Close() error {
+	if c.member != nil {
+		c.endPolls()
+		c.member.drain()
+	}
 	if !c.background.Stop() {
 		return nil
 	}
@@ -256,19 +230,13 @@ func (c *Cluster) close() error {
 		c.store.DisableBackpressure()
 	}
 	var errs []error
-	if c.raft != nil {
-		errs = append(errs, c.raft.shutdown())
+	if c.member != nil {
+		errs = append(errs, c.member.close())
 	}
-	for _, s := range c.partitions {
-		if p := s.local.Load(); p != nil {
-			if err := p.Close(); !errors.Is(err, partition.ErrStopped) { // ErrStopped: already transferred or stopped
-				errs = append(errs, err)
-			}
-		}
+	for _, h := range c.partitions() {
+		errs = append(errs, h.close())
 	}
 	c.closeExporters()
-	c.relayGroup.Stop()
-	c.relayGroup.Wait()
 	c.background.Wait()
 	c.snapshots.trimMu.Lock() // wait for a running snapshot
 	defer c.snapshots.trimMu.Unlock()
@@ -285,8 +253,13 @@ func (c *Cluster) close() error {
 // Store returns the read model.
 func (c *Cluster) Store() *projection.Store { return c.store }
 
-// JournalErr returns the corruption detected in the journal, if any.
-func (c *Cluster) JournalErr() error { return c.journal.Err() }
+// JournalErr returns the corruption detected in the journal of a single node, if any.
+func (c *Cluster) JournalErr() error {
+	if c.journal == nil {
+		return nil
+	}
+	return c.journal.Err()
+}
 
 // Directory returns the current users, roles and authorizations.
 func (c *Cluster) Directory() *identity.Directory { return c.directory.Load() }
@@ -298,59 +271,18 @@ type PartitionStatus struct {
 }
 
 // Partitions returns the health of every partition.
-func (c *Cluster) Partitions() []PartitionStatus {
-	out := make([]PartitionStatus, len(c.partitions))
-	for i, p := range c.partitions {
-		out[i] = PartitionStatus{p.Number(), p.Err()}
+func (c *Cluster) Partitions() (all []PartitionStatus) {
+	for _, h := range c.partitions() {
+		all = append(all, PartitionStatus{h.number, h.Err()})
 	}
-	return out
+	return all
 }
 
 // Err returns the failures of the node's partitions and stores, or nil if they are healthy.
 func (c *Cluster) Err() error {
 	var errs []error
-	for _, p := range c.partitions {
-		errs = append(errs, p.Err())
+	for _, h := range c.partitions() {
+		errs = append(errs, h.Err())
 	}
-	if c.raft != nil {
-		errs = append(errs, c.raft.Err())
-	}
-	return errors.Join(append(errs, c.journal.Err(), c.store.Err())...)
-}
-
-// CheckAvailable returns an error if the node cannot execute commands because it has failed or has no quorum.
-func (c *Cluster) CheckAvailable() error {
-	if err := c.Err(); err != nil || c.raft == nil {
-		return err
-	}
-	if log := c.raft.log.Load(); log != nil && log.Status().Lost {
-		return consensus.ErrNoLeader
-	}
-	return nil
-}
-
-// WaitApplied blocks until the local engine state and directory include every command acknowledged before the call. On
-// a single node it returns immediately.
-func (c *Cluster) WaitApplied(ctx context.Context) error {
-	if c.raft == nil {
-		return nil
-	}
-	return c.raft.waitApplied(ctx)
-}
-
-// WaitVisible blocks until the read model includes every command acknowledged before the call.
-func (c *Cluster) WaitVisible(ctx context.Context) error {
-	if c.raft != nil {
-		return c.raft.waitVisible(ctx)
-	}
-	for _, s := range c.partitions {
-		p := s.local.Load()
-		if err := p.WaitScheduled(ctx); err != nil {
-			return err
-		}
-		if err := c.store.Wait(ctx, p.Number(), p.Position()); err != nil {
-			return err
-		}
-	}
-	return nil
+	return errors.Join(append(errs, c.DatabaseErr(), c.JournalErr(), c.store.Err())...)
 }

@@ -111,13 +111,13 @@ func TestClusterVariablesSurviveReopening(t *testing.T) {
 	}
 	c = openIn(t, dir, 3)
 	defer c.Close()
-	for _, p := range c.partitions {
+	for _, p := range c.partitions() {
 		v, err := p.Do(t.Context(), engine.Caller{}, &engine.EvaluateDecision{ID: "rate"})
 		if err != nil {
 			t.Fatal(err)
 		}
 		if got := v.(*engine.Evaluated); string(got.Output) != "17" {
-			t.Errorf("partition %d: %s %s", p.Number(), got.Output, got.Failure)
+			t.Errorf("partition %d: %s %s", p.number, got.Output, got.Failure)
 		}
 	}
 }
@@ -170,7 +170,7 @@ func TestMessageToUnknownPartitionBecomesDeadLetter(t *testing.T) {
 	c := openIn(t, "", 2)
 	defer c.Close()
 	for _, to := range []int32{-1, 0, 3} {
-		c.relays[0].deliver(state.Outgoing{To: to, Seq: 1, Payload: []byte("?")})
+		c.partitions()[0].relay.send([]state.Outgoing{{To: to, Seq: 1, Payload: []byte("?")}})
 	}
 	if _, err := c.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)

@@ -54,7 +54,7 @@ func retryUntil(t *testing.T, c *Cluster, cmd engine.Command, what string, reach
 	var err error
 	for begin := time.Now(); time.Since(begin) < 30*time.Second; {
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond) // a write may block on a full disk
-		_, err = c.partitions[0].Do(ctx, engine.Caller{}, cmd)
+		_, err = c.partitions()[0].Do(ctx, engine.Caller{}, cmd)
 		cancel()
 		if reached(err) {
 			return
@@ -114,7 +114,7 @@ func TestWriteWaitsForDiskSpace(t *testing.T) {
 	deploy(t, c, "testdata/one-task.bpmn")
 	answered := make(chan error, 1)
 	d.others.Store(diskSize)
-	if err := c.partitions[0].Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1},
+	if err := c.localPartition(1).Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1},
 		func(_ any, err error) { answered <- err }); err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,15 @@
 //   - outboxRelay delivers the inter-partition messages of one partition.
 //   - housekeeper trims the journal and deletes expired history and documents.
 //   - snapshotter copies the stores for backups.
-//   - raftNode replicates the journal in a multi-node cluster.
+//
+// With a database, a member takes the place of the journal. Its parts are:
+//
+//   - heartbeat renews the node's lease and reads the other nodes and their leases.
+//   - leaderSet starts a leader for each partition that planLeaders gives to this node. A leader loads the partition,
+//     takes it over, and runs a compactor for its snapshots.
+//   - follower keeps a copy of partition 1 for identity data, the clock and the routing.
+//   - visibility makes searches wait for the commands of all nodes.
+//   - rpc.go lists the calls to the other nodes, the peers.
 //
 // On startup, stores.go verifies that the journal and the read model belong together, and rebuild.go rebuilds the read
 // model if it lacks batches that were trimmed.

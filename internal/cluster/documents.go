@@ -25,11 +25,10 @@ const inMemoryDocumentBytes = 256 << 20
 // of blocking on a full disk.
 func (c *Cluster) openDocuments(files vfs.FS) (err error) {
 	o := document.Options{
-		FS:         files,
-		Dir:        filepath.Join(c.opts.Dir, documentsDir),
-		Now:        c.Now,
-		Full:       c.DiskWarning,
-		Replicated: c.raft != nil,
+		FS:   files,
+		Dir:  filepath.Join(c.opts.Dir, documentsDir),
+		Now:  c.Now,
+		Full: c.DiskWarning,
 	}
 	switch {
 	case files != nil:
@@ -38,7 +37,9 @@ func (c *Cluster) openDocuments(files vfs.FS) (err error) {
 	default:
 		o.FS = vfs.Default
 	}
-	c.documents, err = document.Open(o)
+	if c.documents, err = document.Open(o); err == nil && c.member != nil {
+		c.databaseDocuments, err = c.member.session.Documents.Open(c.Now)
+	}
 	return err
 }
 
@@ -91,7 +92,7 @@ func (c *Cluster) probeBuckets() {
 }
 
 // Documents accesses one document store, consistently across nodes. Its methods return the errors of package document,
-// or an *engine.Rejection without a quorum.
+// or an *engine.Rejection.
 type Documents struct {
 	Name   string // store name as requested
 	c      *Cluster
@@ -120,12 +121,15 @@ func (c *Cluster) DocumentStores() (names []string, defaultName string) {
 	return names, c.opts.DocumentStore
 }
 
+// remote returns the bucket or database that holds the documents, or nil if they are in local files.
+func (d Documents) remote() document.Remote { return cmp.Or(d.bucket, d.c.databaseDocuments) }
+
 // NewDraft writes content to a temporary local file. Read errors are returned unwrapped.
 func (d Documents) NewDraft(content io.Reader) (*document.Draft, error) {
 	return d.c.documents.NewDraft(content)
 }
 
-// Commit durably stores a draft as a document, on a quorum if the store is replicated, and consumes the draft. The
+// Commit durably stores a draft as a document and consumes the draft. The
 // draft's size and hash override those in metadata.
 func (d Documents) Commit(
 	ctx context.Context, draft *document.Draft, metadata document.Document,
@@ -134,22 +138,16 @@ func (d Documents) Commit(
 		draft.Drop()
 		return nil, err
 	}
-	switch {
-	case d.bucket != nil:
-		return d.bucket.Put(ctx, draft, metadata)
-	case d.c.raft != nil:
-		return d.c.raft.documents.commit(ctx, draft, metadata)
+	if remote := d.remote(); remote != nil {
+		return remote.Put(ctx, draft, metadata)
 	}
 	return draft.Commit(metadata)
 }
 
 // Open opens a document. The file stays readable if the document is deleted.
 func (d Documents) Open(ctx context.Context, id string) (*document.File, error) {
-	switch {
-	case d.bucket != nil:
-		return d.bucket.Open(ctx, id)
-	case d.c.raft != nil:
-		return d.c.raft.documents.open(ctx, id)
+	if remote := d.remote(); remote != nil {
+		return remote.Open(ctx, id)
 	}
 	return d.c.documents.Open(id)
 }
@@ -159,11 +157,8 @@ func (d Documents) Delete(ctx context.Context, id string) error {
 	if err := d.c.checkWritable(); err != nil {
 		return err
 	}
-	switch {
-	case d.bucket != nil:
-		return d.bucket.Delete(ctx, id)
-	case d.c.raft != nil:
-		return d.c.raft.documents.delete(ctx, id)
+	if remote := d.remote(); remote != nil {
+		return remote.Delete(ctx, id)
 	}
 	return d.c.documents.Delete(id)
 }

@@ -5,13 +5,8 @@ import (
 	"os"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/codectest"
 	"github.com/tutti-io/tutti/internal/engine/deployment"
 )
-
-func TestNestedStructsCanGainFields(t *testing.T) {
-	codectest.CheckNested(t, new(batchMetadata))
-}
 
 func TestForwardedDeploymentRoundTrips(t *testing.T) {
 	content, err := os.ReadFile("testdata/one-task.bpmn")

@@ -2,7 +2,9 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
@@ -17,18 +19,16 @@ var ErrStopped = partition.ErrStopped
 
 // GlobalListeners returns the global task listeners ordered by id.
 func (c *Cluster) GlobalListeners() (all []*state.GlobalListener, err error) {
-	err = c.journal.View(1, func(tx *state.Tx) { all = tx.AllGlobalListeners() })
+	err = c.viewGlobals(func(tx *state.Tx) { all = tx.AllGlobalListeners() })
 	return all, err
 }
 
-// Role reports whether the cluster is replicated and whether this node leads partition 1.
-func (c *Cluster) Role() (replicated, leadsFirstPartition bool) {
-	return c.raft != nil, c.partitions[0].local.Load() != nil
-}
+// LeadsFirstPartition reports whether this node is the leader of partition 1.
+func (c *Cluster) LeadsFirstPartition() bool { return c.localPartition(1) != nil }
 
 // BatchSearches returns the batch operations that are still collecting their items.
 func (c *Cluster) BatchSearches() (all []batchop.PendingSearch, err error) {
-	err = c.journal.View(1, func(tx *state.Tx) { all = batchop.PendingSearches(tx) })
+	err = c.viewGlobals(func(tx *state.Tx) { all = batchop.PendingSearches(tx) })
 	return all, err
 }
 
@@ -38,7 +38,11 @@ func (c *Cluster) OnBatchSearches(run func(keys []int64)) { c.onSearches.Store(&
 
 func (c *Cluster) startBatchSearches(keys []int64) {
 	if run := c.onSearches.Load(); run != nil {
-		c.RunInBackground(func(context.Context) { (*run)(keys) })
+		c.RunInBackground(func(ctx context.Context) {
+			if c.WaitApplied(ctx) == nil { // otherwise the searches are adopted later
+				(*run)(keys)
+			}
+		})
 	}
 }
 
@@ -48,22 +52,25 @@ func (c *Cluster) startBatchSearches(keys []int64) {
 func (c *Cluster) Execute(
 	ctx context.Context, principal identity.Principal, cmd engine.Command,
 ) (response any, err error) {
+	if err := c.DatabaseErr(); err != nil {
+		return nil, unavailable(err)
+	}
 	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
 	switch route := commands.TraitsOf(cmd).Route; route.To {
 	case commands.AnyPartition:
 		return c.nextPartition().Do(ctx, caller, cmd)
 	case commands.ByKey:
-		p, err := c.partitionForKey(route.Key)
+		p, err := c.partitionForKey(ctx, route.Key)
 		if err != nil {
 			return nil, err
 		}
 		return p.Do(ctx, caller, cmd)
 	case commands.ByCorrelation:
-		return c.partitions[engine.CorrelationPartition(route.CorrelationKey, c.opts.Partitions)-1].Do(ctx, caller, cmd)
+		return c.partitions()[c.routing.Load().CorrelationPartition(route.CorrelationKey)-1].Do(ctx, caller, cmd)
 	case commands.FirstPartition:
-		return c.partitions[0].Do(ctx, caller, cmd)
+		return c.changeGlobals(ctx, func() (any, error) { return c.partitions()[0].Do(ctx, caller, cmd) })
 	case commands.AllPartitions:
-		return c.executeOnAll(ctx, caller, cmd)
+		return c.changeGlobals(ctx, func() (any, error) { return c.executeOnAll(ctx, caller, cmd) })
 	case commands.Gather:
 		if jobs, ok := cmd.(*engine.ActivateJobs); ok {
 			return c.activateJobs(ctx, caller, jobs)
@@ -72,20 +79,31 @@ func (c *Cluster) Execute(
 	return nil, fmt.Errorf("%T is an internal command and cannot be routed", cmd)
 }
 
+// changeGlobals calls execute, which may change the state that viewGlobals reads.
+func (c *Cluster) changeGlobals(ctx context.Context, execute func() (any, error)) (any, error) {
+	if c.member == nil {
+		return execute()
+	}
+	return c.member.follower.propagate(ctx, execute)
+}
+
 // executeOnAll executes a command on every partition. If the command moved the clock, executeOnAll then waits until
 // all timers that became due have fired.
 func (c *Cluster) executeOnAll(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
 	var err error
-	responses := make([]any, len(c.partitions))
-	for i, p := range c.partitions {
-		if responses[i], err = p.Do(ctx, caller, cmd); err != nil {
+	all := c.partitions()
+	responses := make([]any, len(all))
+	for i, p := range all {
+		if responses[i], err = p.Do(ctx, caller, cmd); err != nil && i == 0 {
 			return nil, err
+		} else if err != nil { // some partitions have executed it
+			return nil, partition.UnknownOutcome(fmt.Errorf("partition %d is unavailable", p.number))
 		}
 	}
-	for i, p := range c.partitions {
+	for i, p := range all {
 		for hasTimerBacklog(responses[i]) {
 			if responses[i], err = p.Do(ctx, caller, &engine.Tick{}); err != nil {
-				return nil, err
+				return nil, partition.UnknownOutcome(fmt.Errorf("partition %d is still firing timers", p.number))
 			}
 		}
 	}
@@ -97,19 +115,43 @@ func hasTimerBacklog(response any) bool {
 	return ok && ticked.HasBacklog
 }
 
-// nextPartition selects a partition round-robin.
+// nextPartition selects the partition of a new instance round-robin. It prefers local partitions that are not busy,
+// which saves a call, and then those with a reachable leader.
 func (c *Cluster) nextPartition() *partitionHandle {
-	return c.partitions[int(c.roundRobin.Add(1)-1)%len(c.partitions)]
+	routing, turn := c.routing.Load(), c.roundRobin.Add(1)-1
+	all := c.partitions()
+	all = all[routing.First-1 : min(int(routing.LastCreating), len(all))]
+	if len(c.peers()) > 0 {
+		for _, isPreferred := range []func(*partitionHandle) bool{hasLocalCapacity, (*partitionHandle).hasLeader} {
+			preferred := slices.DeleteFunc(slices.Clone(all), func(h *partitionHandle) bool { return !isPreferred(h) })
+			if len(preferred) > 0 {
+				return preferred[turn%uint32(len(preferred))]
+			}
+		}
+	}
+	return all[turn%uint32(len(all))]
+}
+
+// busyCommands is the number of commands in flight at which a partition leaves new instances to other nodes.
+const busyCommands = 32
+
+func hasLocalCapacity(h *partitionHandle) bool {
+	p := h.local.Load()
+	if p == nil {
+		return false
+	}
+	limit, inFlight := p.Limit()
+	return inFlight < min(limit/2, busyCommands)
 }
 
 // partitionForKey returns the partition that generated key, or a NotFound rejection.
-func (c *Cluster) partitionForKey(key int64) (*partitionHandle, error) {
-	n := engine.PartitionOf(key)
-	if n < 1 || int(n) > len(c.partitions) {
-		return nil, &engine.Rejection{Code: engine.NotFound, Message: fmt.Sprintf(
-			"Nothing has the key %d: it names partition %d, and this cluster has %d.", key, n, len(c.partitions))}
+func (c *Cluster) partitionForKey(ctx context.Context, key int64) (*partitionHandle, error) {
+	h, err := c.handleOf(ctx, engine.PartitionOf(key))
+	if errors.Is(err, errNoSuchPartition) {
+		return nil, engine.Reject(engine.NotFound, "Nothing has the key %d: it names partition %d, and this cluster has %d.",
+			key, engine.PartitionOf(key), c.PartitionCount())
 	}
-	return c.partitions[n-1], nil
+	return h, err
 }
 
 // ReturnJobs releases activated jobs that did not reach their worker, so that other workers can activate them.

@@ -1,8 +1,8 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster/partition"
@@ -16,23 +16,25 @@ const exportStopTimeout = 4 * time.Second
 
 // openExporters creates the runner of the exporters. The partitions must not be running.
 func (c *Cluster) openExporters() (err error) {
-	if len(c.opts.Exporters) > 0 {
-		if c.raft != nil {
-			return errors.New("exporters cannot be combined with --peers")
-		}
+	var source stream.Source
+	if c.member != nil {
+		source = c.member.session.Stream
+		c.opts.ExportingStatus = func() string { return cmp.Or(c.Control().Exporting, stream.Exporting) }
+	} else if len(c.opts.Exporters) > 0 {
 		if c.exportSource, err = stream.OpenJournalSource(c.journal, c.opts.Partitions); err != nil {
 			return err
 		}
+		source = c.exportSource
 	}
 	c.exporters = stream.NewRunner(stream.Options{
-		Source: c.exportSource, Exporters: c.opts.Exporters, Status: c.opts.ExportingStatus, Logger: c.opts.Logger,
+		Source: source, Exporters: c.opts.Exporters, Status: c.opts.ExportingStatus, Logger: c.opts.Logger,
 		Now: c.Now,
 	})
 	return nil
 }
 
-// startExport starts the exporters of a partition that is about to open, and connects them to it.
-func (c *Cluster) startExport(o *partition.Options) error {
+// startJournalExport is startExport for a partition of a single node.
+func (c *Cluster) startJournalExport(o *partition.Options) error {
 	if len(c.opts.Exporters) == 0 {
 		return nil
 	}
@@ -40,8 +42,18 @@ func (c *Cluster) startExport(o *partition.Options) error {
 	if err != nil {
 		return err
 	}
+	return c.startExport(c.background.Context(), o, head, c.exportSource.WithWriter)
+}
+
+// startExport starts the exporters of a partition that is about to open at head, and connects them to it.
+func (c *Cluster) startExport(
+	ctx context.Context, o *partition.Options, head int64, withWriter func(journal.Entry) journal.Entry,
+) error {
+	if len(c.opts.Exporters) == 0 {
+		return nil
+	}
 	o.EventKinds = c.exporters.EventKinds()
-	o.OnDurable = func(e journal.Entry) { c.exporters.Notify(c.exportSource.WithWriter(e)) }
+	o.OnDurable = func(e journal.Entry) { c.exporters.Notify(withWriter(e)) }
 	o.CheckBacklog = func() error {
 		if name := c.exporters.BlockedBy(o.Number); name != "" {
 			return engine.Reject(engine.ResourceExhausted, "The backlog of the exporter '%s' is full, so new work is "+
@@ -49,7 +61,7 @@ func (c *Cluster) startExport(o *partition.Options) error {
 		}
 		return nil
 	}
-	return c.exporters.Start(c.background.Context(), o.Number, head)
+	return c.exporters.Start(ctx, o.Number, head)
 }
 
 // closeExporters stops the exporters after the partitions have stopped.
@@ -67,5 +79,5 @@ func (c *Cluster) closeExporters() {
 
 // Exporters returns the status of each exporter.
 func (c *Cluster) Exporters(ctx context.Context) ([]stream.ExporterStatus, error) {
-	return c.exporters.Statuses(ctx, c.opts.Partitions)
+	return c.exporters.Statuses(ctx, c.PartitionCount())
 }

@@ -2,92 +2,83 @@ package cluster
 
 import (
 	"context"
-	"sync"
+	"errors"
 	"time"
-
-	"github.com/tutti-io/tutti/internal/readmodel/projection"
-	"github.com/tutti-io/tutti/internal/service"
-	"github.com/tutti-io/tutti/internal/storage/document"
-	"github.com/tutti-io/tutti/internal/storage/journal"
-	"github.com/tutti-io/tutti/internal/stream"
 )
 
 // housekeeper periodically deletes data that is no longer needed.
 type housekeeper struct {
-	opts      Options
-	journal   *journal.Journal
-	store     *projection.Store
-	documents *document.Store
-	exporters *stream.Runner
-	raft      *raftNode   // nil for a single node
-	trimMu    *sync.Mutex // held by the snapshotter to pause trimming
-	trimmed   []int64     // last trimmed position, indexed by partition number - 1
+	c       *Cluster
+	trimmed []int64 // last trimmed position, indexed by partition number - 1
 }
 
-// start schedules the periodic tasks in background.
-func (h *housekeeper) start(background *service.Group) {
-	h.trimmed = make([]int64, h.opts.Partitions)
-	ticks := 0
+// start schedules the periodic tasks.
+func (h *housekeeper) start() {
+	background, ticks := h.c.background, 0
 	background.Every(time.Second, func() {
-		h.trimJournal()
-		if h.opts.Retention > 0 && ticks%10 == 0 {
+		if h.c.opts.Retention > 0 && ticks%10 == 0 {
 			h.applyRetention()
 		}
 		ticks++
 	})
-	if h.raft == nil { // replicated documents expire through the Raft log
-		background.Every(10*time.Second, func() { h.expireDocuments(background.Context()) })
+	if h.c.member != nil {
+		background.Every(10*time.Second, func() { h.cleanDatabase(background.Context()) })
+		return
+	}
+	h.trimmed = make([]int64, h.c.opts.Partitions)
+	background.Every(time.Second, h.trimJournal)
+	background.Every(10*time.Second, func() { h.expireDocuments(background.Context()) })
+}
+
+// cleanDatabase deletes expired documents and unused blobs. The leader of partition 1 does that for all nodes.
+func (h *housekeeper) cleanDatabase(ctx context.Context) {
+	if !h.c.LeadsFirstPartition() || h.c.DatabaseErr() != nil {
+		return
+	}
+	session := h.c.member.session
+	err := errors.Join(session.Documents.DeleteExpired(ctx, h.c.Now()), session.Admin.CollectGarbage(ctx))
+	if err != nil && ctx.Err() == nil {
+		h.c.opts.Logger.Warn("cannot remove expired documents and snapshots", "error", err)
 	}
 }
 
 // trimJournal deletes the batches that are exported and durable in the read model, unless a snapshot is in progress.
 func (h *housekeeper) trimJournal() {
-	if !h.trimMu.TryLock() {
+	if !h.c.snapshots.trimMu.TryLock() {
 		return
 	}
-	defer h.trimMu.Unlock()
-	for n := int32(1); n <= h.opts.Partitions; n++ {
-		if upTo := min(h.store.Durable(n), h.exporters.TrimLimit(n)); upTo > h.trimmed[n-1] {
-			if err := h.journal.Trim(n, upTo); err != nil {
-				h.opts.Logger.Warn("cannot trim the journal", "partition", n, "error", err)
+	defer h.c.snapshots.trimMu.Unlock()
+	for n := int32(1); n <= h.c.opts.Partitions; n++ {
+		if upTo := min(h.c.store.Durable(n), h.c.exporters.TrimLimit(n)); upTo > h.trimmed[n-1] {
+			if err := h.c.journal.Trim(n, upTo); err != nil {
+				h.c.opts.Logger.Warn("cannot trim the journal", "partition", n, "error", err)
 			}
 			h.trimmed[n-1] = upTo
 		}
 	}
 }
 
-// applyRetention deletes expired history. With replication all nodes use the cutoff that the Raft leader publishes.
+// applyRetention deletes expired history, working for at most five seconds.
 func (h *housekeeper) applyRetention() {
-	before := h.opts.Now() - h.opts.Retention.Milliseconds()
-	if h.raft != nil {
-		h.raft.proposeRetentionCutoff(before)
-		if before = h.raft.retentionCutoff.Load(); before == 0 {
-			return
-		}
-	}
-	h.deleteHistory(before)
-}
-
-// deleteHistory deletes instances that ended before the given Unix millisecond, working for at most five seconds.
-func (h *housekeeper) deleteHistory(before int64) {
+	before := h.c.opts.Now() - h.c.opts.Retention.Milliseconds()
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
-	removed, err := h.store.DeleteExpired(ctx, before)
+	removed, err := h.c.store.DeleteExpired(ctx, before)
 	if removed > 0 {
-		h.opts.Logger.Info("old instances were removed", "processInstances", removed, "endedBefore",
+		h.c.opts.Logger.Info("old instances were removed", "processInstances", removed, "endedBefore",
 			time.UnixMilli(before).UTC())
 	}
 	if err != nil && ctx.Err() == nil {
-		h.opts.Logger.Warn("cannot remove old instances", "error", err)
+		h.c.opts.Logger.Warn("cannot remove old instances", "error", err)
 	}
 }
 
 func (h *housekeeper) expireDocuments(ctx context.Context) {
-	removed, err := h.documents.Expire(ctx)
+	removed, err := h.c.documents.Expire(ctx)
 	if removed > 0 {
-		h.opts.Logger.Info("expired documents were removed", "documents", removed)
+		h.c.opts.Logger.Info("expired documents were removed", "documents", removed)
 	}
 	if err != nil && ctx.Err() == nil {
-		h.opts.Logger.Warn("cannot remove expired documents", "error", err)
+		h.c.opts.Logger.Warn("cannot remove expired documents", "error", err)
 	}
 }

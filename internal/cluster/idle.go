@@ -7,6 +7,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // IdleState describes a cluster that has no work in progress.
@@ -28,15 +29,15 @@ func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
 			return idle, err
 		}
 		idle.NextDue = 0
-		positions := make([]int64, 0, len(c.partitions))
-		for _, p := range c.partitions {
+		positions := make([]int64, 0, len(c.partitions()))
+		for _, p := range c.partitions() {
 			position, err := c.waitPartitionIdle(ctx, p, &idle)
 			if err != nil {
 				return idle, err
 			}
 			positions = append(positions, position)
 		}
-		if tasks == c.tasks.started.Load() && (len(c.partitions) == 1 || slices.Equal(positions, before)) {
+		if tasks == c.tasks.started.Load() && (len(c.partitions()) == 1 || slices.Equal(positions, before)) {
 			return idle, nil
 		}
 		before = positions
@@ -60,7 +61,9 @@ func (c *Cluster) waitPartitionIdle(
 			}
 			return r.Position, nil
 		}
-		if err := c.store.Wait(ctx, p.Number(), r.Position+1); err != nil {
+		if c.member != nil { // the partition may be remote
+			service.Sleep(ctx, pollInterval)
+		} else if err := c.store.Wait(ctx, p.number, r.Position+1); err != nil {
 			return 0, err
 		}
 	}

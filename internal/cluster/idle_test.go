@@ -98,13 +98,13 @@ func TestPinnedClockDoesNotBusyLoop(t *testing.T) {
 	pin := time.Now().Add(-48 * time.Hour).UnixMilli()
 	mustExecute(t, c, &engine.PinClock{At: pin})
 	startAndCorrelate(t, c, 0, 1)
-	before := c.partitions[0].Stats().Batches.Load()
+	before := c.localPartition(1).Stats().Batches.Load()
 	for range 200 {
 		if _, err := c.WaitIdle(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if n := c.partitions[0].Stats().Batches.Load() - before; n > 210 {
+	if n := c.localPartition(1).Stats().Batches.Load() - before; n > 210 {
 		t.Errorf("%d batches for 200 commands", n)
 	}
 	mustExecute(t, c, &engine.ResetClock{})
@@ -154,15 +154,15 @@ func TestPurgeEmptiesAllTables(t *testing.T) {
 
 func checkEmpty(t *testing.T, c *Cluster) {
 	t.Helper()
-	for _, p := range c.partitions {
-		c.journal.View(p.Number(), func(tx *state.Tx) {
+	for _, p := range c.partitions() {
+		c.journal.View(p.number, func(tx *state.Tx) {
 			tx.Inspect(func(e state.Entry) {
 				if e.Table != "meta" {
-					t.Errorf("partition %d still has a %s", p.Number(), e.Table)
+					t.Errorf("partition %d still has a %s", p.number, e.Table)
 				}
 			})
 			if tx.Meta().ClockPinned {
-				t.Errorf("the clock of partition %d is still pinned", p.Number())
+				t.Errorf("the clock of partition %d is still pinned", p.number)
 			}
 		})
 	}

@@ -34,7 +34,7 @@ func BenchmarkLatencyBesideLargeInstance(b *testing.B) {
 		deployProcess(b, c, "large", wide)
 		alone := time.Now()
 		measureSmallInstances(b, c, "alone", func() bool { return time.Since(alone) > 5*time.Second })
-		large := start(b, c.partitions[0], "large", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
+		large := start(b, c.partitions()[0], "large", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
 		measureSmallInstances(b, c, "opening", func() bool { return hasNoQueuedSteps(c) })
 		began := time.Now()
 		mustExecute(b, c, &modification.ModifyInstance{Key: large, Activate: []modification.Activation{{ElementID: "e"}}})
@@ -68,7 +68,7 @@ func BenchmarkLatencyBesideOutputCollection(b *testing.B) {
 		c := openIn(b, b.TempDir(), 1)
 		deployProcess(b, c, "nothing", manualTask)
 		deployProcess(b, c, "large", collecting)
-		start(b, c.partitions[0], "large", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
+		start(b, c.partitions()[0], "large", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
 		for !hasNoQueuedSteps(c) {
 			time.Sleep(time.Millisecond)
 		}
@@ -155,7 +155,7 @@ func BenchmarkLatencyBesideManyJoins(b *testing.B) {
 		alone := time.Now()
 		measureSmallInstances(b, c, "alone", func() bool { return time.Since(alone) > 5*time.Second })
 		began := time.Now()
-		start(b, c.partitions[0], "joins", "{}")
+		start(b, c.partitions()[0], "joins", "{}")
 		measureSmallInstances(b, c, "joining", func() bool { return hasNoQueuedSteps(c) })
 		b.ReportMetric(time.Since(began).Seconds(), "s-joins")
 		if err := c.Close(); err != nil {
@@ -225,7 +225,7 @@ func makeMany(b *testing.B, c *Cluster, many int) {
 		for _, process := range []string{"nothing", "waits"} {
 			under <- struct{}{}
 			cmd := &engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(`{"orderId":"A-17"}`)}
-			err := c.partitions[0].Send(cmd, func(_ any, err error) {
+			err := c.localPartition(1).Send(cmd, func(_ any, err error) {
 				if err != nil {
 					panic(err)
 				}

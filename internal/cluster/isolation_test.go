@@ -95,7 +95,7 @@ func TestLoopingInstanceDoesNotBlockPartition(t *testing.T) {
 	deploy(t, c, "testdata/one-task.bpmn")
 	deployProcess(t, c, "nothing", manualTask)
 	deployProcess(t, c, "round", endlessLoop)
-	bad, other := start(t, c.partitions[0], "round", "{}"), start(t, c.partitions[0], "round", "{}")
+	bad, other := start(t, c.partitions()[0], "round", "{}"), start(t, c.partitions()[0], "round", "{}")
 	runOneTaskInstance(t, c, "beside two looping instances")
 	mustExecute(t, c, &engine.CancelInstance{Key: bad})
 	runOneTaskInstance(t, c, "when one was cancelled")
@@ -119,8 +119,8 @@ func TestTimerPanicStopsOnlyItsInstance(t *testing.T) {
 	c := openIn(t, dir, 1)
 	bad := deployProcess(t, c, "bad", timer)
 	deployProcess(t, c, "good", timer)
-	start(t, c.partitions[0], "bad", "{}")
-	start(t, c.partitions[0], "good", "{}")
+	start(t, c.partitions()[0], "bad", "{}")
+	start(t, c.partitions()[0], "good", "{}")
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -134,7 +134,7 @@ func TestTimerPanicStopsOnlyItsInstance(t *testing.T) {
 	if err := c.Err(); err != nil {
 		t.Errorf("the cluster says %v", err)
 	}
-	if n := c.partitions[0].Stats().Stopped.Load(); n != 1 {
+	if n := c.localPartition(1).Stats().Stopped.Load(); n != 1 {
 		t.Errorf("%d process instances are stopped, want 1", n)
 	}
 }
@@ -145,10 +145,10 @@ func TestMessagePanicDoesNotBlockOutbox(t *testing.T) {
 	c := openIn(t, dir, 2)
 	d := deployProcess(t, c, "other", message)
 	key := "a"
-	for engine.CorrelationPartition(key, 2) != 1 {
+	for state.NewRouting(1, 2).CorrelationPartition(key) != 1 {
 		key += "a"
 	}
-	start(t, c.partitions[1], "other", `{"k":"`+key+`"}`)
+	start(t, c.partitions()[1], "other", `{"k":"`+key+`"}`)
 	if _, err := c.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -206,14 +206,14 @@ func TestCreationPanicStopsOnlyItsInstance(t *testing.T) {
 	}
 	c = openIn(t, dir, 1)
 	defer c.Close()
-	bad := start(t, c.partitions[0], "decides", "{}")
+	bad := start(t, c.partitions()[0], "decides", "{}")
 	for i := range 5 {
 		runOneTaskInstance(t, c, fmt.Sprintf("instance %d after one that fails", i+1))
 	}
 	if _, err := c.WaitIdle(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	_, err = c.partitions[0].Do(t.Context(), engine.Caller{},
+	_, err = c.partitions()[0].Do(t.Context(), engine.Caller{},
 		&engine.SetVariables{Scope: bad, Variables: []byte(`{"a":1}`)})
 	if r, ok := err.(*engine.Rejection); !ok || r.Code != engine.InvalidState {
 		t.Errorf("a command on the stopped instance: %v, want INVALID_STATE", err)

@@ -3,24 +3,22 @@ package cluster
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"math/rand/v2"
 	"sync/atomic"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
 // jobPoller activates jobs across all partitions and implements long polling.
 type jobPoller struct {
-	partitions []*partitionHandle
-	access     func(identity.Principal) *identity.Access // returns a caller's current permissions
-	stopping   <-chan struct{}                           // closed at shutdown to end all long polls
-	logger     *slog.Logger
-	polls      pollRegistry
-	next       atomic.Uint32 // round-robin counter for the first partition to try
+	c        *Cluster
+	stopping <-chan struct{} // closed at shutdown to end all long polls
+	polls    pollRegistry
+	empty    emptyQueues
+	hints    jobHints
+	next     atomic.Uint32 // round-robin counter for the first source to try
 }
 
 // overloadRetryTime limits how long a long poll retries backpressure rejections.
@@ -31,7 +29,7 @@ const overloadRetryTime = 3 * time.Second
 func (jp *jobPoller) claimPolls(work []engine.JobQueue) (all []partition.JobPoll) {
 	for _, waiter := range jp.polls.claim(work) {
 		all = append(all, partition.JobPoll{
-			Caller: engine.Caller{Principal: waiter.principal, Access: jp.access(waiter.principal)},
+			Caller: engine.Caller{Principal: waiter.principal, Access: jp.c.Access(waiter.principal)},
 			Jobs:   waiter.cmd,
 			Reply: func(v any, err error) {
 				jobs, _ := v.(*engine.Activated)
@@ -64,10 +62,17 @@ func (jp *jobPoller) returnJobs(jobs []engine.ActivatedJob) {
 		byPartition[n] = append(byPartition[n], j)
 	}
 	for n, group := range byPartition {
-		if err := jp.partitions[n-1].Send(&engine.ReturnJobs{Jobs: group}, func(any, error) {}); err != nil {
-			jp.logger.Debug("cannot release the jobs of a disconnected worker; they stay locked until they time out",
-				"partition", n, "jobs", len(group), "error", err)
+		cmd := &engine.ReturnJobs{Jobs: group}
+		if p := jp.c.localPartition(n); p != nil && p.Send(cmd, func(any, error) {}) == nil {
+			continue
 		}
+		jp.c.RunInBackground(func(ctx context.Context) {
+			ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
+			defer cancel()
+			if h, err := jp.c.handleOf(ctx, n); err == nil {
+				_, _ = h.Do(ctx, engine.Caller{}, cmd)
+			}
+		})
 	}
 }
 
@@ -87,15 +92,9 @@ func (jp *jobPoller) awaitJobs(
 		if waiter == nil {
 			return jp.activateNow(ctx, caller, cmd)
 		}
-		if !jp.polls.isKnownEmpty(queues) {
-			out, err := jp.activateWithRetry(ctx, caller, cmd, queues, began)
-			if err != nil || len(out.Jobs) > 0 {
-				jp.polls.unregister(waiter)
-				return out, err
-			}
-			if caller.Access == nil { // a restricted caller may not see all jobs
-				jp.polls.markEmpty(waiter)
-			}
+		if out, err := jp.activateWithRetry(ctx, caller, cmd, began); err != nil || len(out.Jobs) > 0 {
+			jp.polls.unregister(waiter)
+			return out, err
 		}
 		jp.polls.park(waiter, caller.Principal, cmd)
 		select {
@@ -104,9 +103,9 @@ func (jp *jobPoller) awaitJobs(
 				return a.jobs, nil
 			} // no permitted jobs, or the partition moved: retry
 		case <-waiter.woken:
-			caller.Access = jp.access(caller.Principal) // permissions may have changed
+			caller.Access = jp.c.Access(caller.Principal) // permissions may have changed
 			out, err := jp.activateNow(ctx, caller, cmd)
-			if err != nil || caller.Access != nil {
+			if err != nil || caller.Access != nil && !out.IsExhausted {
 				jp.polls.forwardWakeup(waiter) // other callers may be able to activate the jobs
 			}
 			if err != nil || len(out.Jobs) > 0 {
@@ -134,7 +133,7 @@ func (jp *jobPoller) endWait(waiter *poll) *engine.Activated {
 
 // activateWithRetry retries activateNow under backpressure, so that a burst of long polls is not rejected.
 func (jp *jobPoller) activateWithRetry(
-	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, queues []engine.JobQueue, began time.Time,
+	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, began time.Time,
 ) (*engine.Activated, error) {
 	for {
 		out, err := jp.activateNow(ctx, caller, cmd)
@@ -146,9 +145,6 @@ func (jp *jobPoller) activateWithRetry(
 		}
 		select {
 		case <-time.After(time.Duration(50+rand.IntN(200)) * time.Millisecond):
-			if jp.polls.isKnownEmpty(queues) { // another poll found no jobs
-				return &engine.Activated{}, nil
-			}
 		case <-ctx.Done():
 			return &engine.Activated{}, nil
 		case <-jp.stopping:
@@ -157,47 +153,31 @@ func (jp *jobPoller) activateWithRetry(
 	}
 }
 
-// activateNow collects jobs from the partitions without waiting, starting round-robin.
-func (jp *jobPoller) activateNow(
-	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs,
-) (*engine.Activated, error) {
-	out := &engine.Activated{}
-	if len(cmd.Tenants) == 0 { // a partition would treat an empty list as the default tenant
-		return out, nil
+// sweepInterval is the time after which queues that were found empty are examined again.
+const sweepInterval = time.Second
+
+// sweep forgets which queues are empty. With a database it also repeats one poll per queue, which finds the jobs whose
+// hint was lost or whose partition has moved.
+func (jp *jobPoller) sweep() {
+	jp.empty.clear()
+	if jp.c.member != nil {
+		jp.hints.expire()
+		jp.polls.wakeAllQueues()
 	}
-	first := int(jp.next.Add(1))
-	for i := range jp.partitions {
-		p := jp.partitions[(first+i)%len(jp.partitions)]
-		v, err := activateOnPartition(ctx, caller, p, cmd, cmd.Max-len(out.Jobs))
-		if err != nil {
-			if len(out.Jobs) > 0 {
-				break // activated jobs must reach the worker
-			}
-			return out, err
-		}
-		found := v.(*engine.Activated)
-		if out.Jobs = append(out.Jobs, found.Jobs...); len(out.Jobs) >= cmd.Max || found.Next != nil {
-			jp.polls.wakeNext(cmd)
-			break
-		}
-	}
-	return out, nil
 }
 
-// activateOnPartition scans a partition page by page until it finds jobs or reaches the end.
-func activateOnPartition(
-	ctx context.Context, caller engine.Caller, p *partitionHandle, cmd *engine.ActivateJobs, limit int,
-) (any, error) {
-	part := *cmd
-	part.Max = limit
-	for {
-		v, err := p.Do(ctx, caller, &part)
-		if err != nil {
-			return v, err
-		}
-		if found := v.(*engine.Activated); found.Next == nil || len(found.Jobs) > 0 {
-			return v, nil
-		}
-		part.From = v.(*engine.Activated).Next
-	}
+// announce reports new jobs on a local partition.
+func (jp *jobPoller) announce(number int32, queues []engine.JobQueue) {
+	source := jobSource{partition: number}
+	jp.empty.remove(source, queues)
+	jp.polls.announce(queues)
+	jp.hints.schedule(number, queues)
+}
+
+// handleHint receives the report of new jobs on another node.
+func (jp *jobPoller) handleHint(_ context.Context, from int64, queue engine.JobQueue) (none, error) {
+	queues := []engine.JobQueue{queue}
+	jp.empty.remove(jobSource{node: jp.c.peer(from)}, queues)
+	jp.polls.announce(queues)
+	return none{}, nil
 }

@@ -168,13 +168,13 @@ func TestParkedPollIsServedInCreatingBatch(t *testing.T) {
 	for parkedPolls(c) < 2 {
 		runtime.Gosched()
 	}
-	before := c.partitions[0].local.Load().Position()
+	before := c.partitions()[0].local.Load().Position()
 	for i := range 2 {
 		create(t, c, "one-task")
 		if n := <-got; n != 1 {
 			t.Errorf("%d jobs came", n)
 		}
-		if now := c.partitions[0].local.Load().Position(); now != before+int64(i)+1 {
+		if now := c.partitions()[0].local.Load().Position(); now != before+int64(i)+1 {
 			t.Errorf("after %d instances there are %d batches", i+1, now-before)
 		}
 	}
@@ -195,21 +195,20 @@ func parkedPolls(c *Cluster) (n int) {
 }
 
 func TestEmptyQueueIsCachedUntilAnnouncement(t *testing.T) {
-	var p pollRegistry
+	var jp jobPoller
+	p, source := &jp.polls, jobSource{partition: 1}
 	queues := []engine.JobQueue{{Tenant: "a", Type: "work"}, {Tenant: "b", Type: "work"}}
-	if p.isKnownEmpty(queues) {
+	first, second, earlier := p.register(queues), p.register(queues), jp.empty.marksOf(source, queues)
+	if earlier.areEmpty() {
 		t.Error("queues are known empty before any poll")
 	}
-	first, second := p.register(queues), p.register(queues)
-	for !p.isKnownEmpty(queues) { // the mark expires after emptyQueueTTL
-		p.markEmpty(first)
+	earlier.setEmpty()
+	if !jp.empty.marksOf(source, queues).areEmpty() || jp.empty.marksOf(jobSource{partition: 2}, queues).areEmpty() {
+		t.Error("the queues must be known empty on partition 1 only")
 	}
-	p.announce(queues[1:])
-	if p.isKnownEmpty(queues) {
-		t.Error("queues are still known empty after an announcement")
-	}
-	p.markEmpty(second)
-	if p.isKnownEmpty(queues) {
+	jp.announce(1, queues[1:])
+	earlier.setEmpty()
+	if jp.empty.marksOf(source, queues).areEmpty() {
 		t.Error("a poll from before the announcement marked the queues empty")
 	}
 	<-first.woken

@@ -2,42 +2,67 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"io"
 
+	"github.com/tutti-io/tutti/internal/cluster/database"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/datadir"
 )
 
-// SetRecovering pauses or resumes all partitions of a single node. Searches and logins keep working.
+// SetRecovering pauses or resumes the partitions that this node leads. Searches and logins keep working.
 func (c *Cluster) SetRecovering(recovering bool) {
 	c.isRecovering.Store(recovering)
-	for _, p := range c.partitions {
-		p.local.Load().SetPaused(recovering)
+	for _, h := range c.partitions() {
+		if p := h.local.Load(); p != nil {
+			p.SetPaused(recovering)
+		}
 	}
 }
 
-// Retire prepares a single node for the replacement of its data. Long polls end without jobs, and running backups and
+// Control returns the operational state of a cluster on a database.
+func (c *Cluster) Control() datadir.Control { return c.member.membership().Control }
+
+// Administer calls change with the administrative interface of the database, and then notifies all nodes.
+func (c *Cluster) Administer(ctx context.Context, change func(database.Admin) error) error {
+	if err := c.member.Err(); err != nil {
+		return unavailable(err)
+	}
+	err := change(c.member.session.Admin)
+	if rejection, ok := errors.AsType[*engine.Rejection](err); ok {
+		return rejection
+	}
+	_ = c.member.refreshAll(ctx) // fails if the change has ended the session
+	return err
+}
+
+// Retire prepares the node for the replacement of its data. Long polls end without jobs, and running backups and
 // document changes fail.
 func (c *Cluster) Retire() {
 	c.isRetired.Store(true)
 	c.endPolls()
 }
 
-// StopPartitions stops the partitions of a single node, which ends all requests that wait for them. It returns the
+// StopPartitions stops the local partitions, which ends all requests that wait for them. It returns the
 // highest key counter. Failures are ignored, because replacing the data is the remedy for them.
 func (c *Cluster) StopPartitions() (keyFloor int64) {
 	c.store.DisableBackpressure()
+	if c.member != nil { // keys follow the database's clock
+		c.member.stopPartitions()
+		return 0
+	}
 	keyFloor = c.opts.KeyFloor
-	for _, p := range c.partitions {
-		_ = p.local.Load().Close()
+	for _, p := range c.partitions() {
+		_ = p.close()
 		_ = c.journal.View(p.number, func(tx *state.Tx) { keyFloor = max(keyFloor, tx.Meta().LastKey) })
 	}
 	return keyFloor
 }
 
 var errRetired = &engine.Rejection{Code: engine.Unavailable,
-	Message: "The data of the cluster was purged or restored during the request. Send it again."}
+	Message: "The node reloaded its data during the request, for example after a purge. Send it again."}
 
 // checkWritable returns a rejection if data outside the partitions must not be changed.
 func (c *Cluster) checkWritable() error {
@@ -46,6 +71,9 @@ func (c *Cluster) checkWritable() error {
 		return errRetired
 	case c.isRecovering.Load():
 		return partition.ErrPaused
+	}
+	if err := c.DatabaseErr(); err != nil {
+		return unavailable(err)
 	}
 	return nil
 }

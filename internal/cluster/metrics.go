@@ -24,7 +24,7 @@ func desc(name, help string, labels ...string) *prometheus.Desc {
 
 // Descriptors of the Prometheus metrics that a node exports.
 var (
-	roleDesc = desc("atomix_role", "3 if this node leads the partition, 1 if it is a follower.", "partition",
+	roleDesc = desc("atomix_role", "3 for each partition that this node leads.", "partition",
 		"partitionGroupName")
 	processedDesc = desc("zeebe_stream_processor_records_total", "Commands processed and records written.", "partition",
 		"action")
@@ -54,9 +54,9 @@ var (
 	readModelLagDesc = desc("tutti_read_model_lag_seconds",
 		"Age of the oldest durable batch that searches do not see yet.")
 	readModelPendingDesc = desc("tutti_read_model_pending_bytes", "Records that wait to be projected, in bytes.")
-	raftLeaderDesc       = desc("tutti_node_leads_log", "1 while this node is the Raft leader.")
-	quorumDesc           = desc("tutti_node_has_majority", "1 while the cluster has a quorum.")
-	raftLagDesc          = desc("tutti_node_log_behind_entries", "Committed Raft entries that this node has not applied.")
+	databaseUpDesc       = desc("tutti_database_up", "1 while this node can write to its database.")
+	nodesDesc            = desc("tutti_cluster_nodes", "Members of the cluster.")
+	leaderlessDesc       = desc("tutti_partitions_without_leader", "Partitions whose leader this node cannot reach.")
 	diskFreeDesc         = desc("tutti_data_disk_free_bytes", "Free disk space in the data directory.")
 	diskUsedDesc         = desc("tutti_journal_disk_bytes", "Size of state and log on disk.")
 )
@@ -69,8 +69,7 @@ func (k Collector) Describe(ch chan<- *prometheus.Desc) {
 		latencyDesc, instancesDesc, batchesDesc, droppedCommandsDesc, rejectedCommandsDesc, stoppedInstancesDesc,
 		deadLettersDesc, exportedDesc,
 		positionDesc, inFlightDesc, inFlightLimitDesc, healthDesc, readModelLagDesc, readModelPendingDesc, diskUsedDesc,
-		diskFreeDesc, raftLeaderDesc,
-		quorumDesc, raftLagDesc} {
+		diskFreeDesc, databaseUpDesc, nodesDesc, leaderlessDesc} {
 		ch <- d
 	}
 }
@@ -83,10 +82,9 @@ func (k Collector) Collect(ch chan<- prometheus.Metric) {
 	gauge := func(d *prometheus.Desc, v float64, labels ...string) {
 		ch <- prometheus.MustNewConstMetric(d, prometheus.GaugeValue, v, labels...)
 	}
-	for _, handle := range k.c.partitions {
+	for _, handle := range k.c.partitions() {
 		p := handle.local.Load()
-		if p == nil { // the leader exports the other metrics
-			gauge(roleDesc, roleFollower, strconv.Itoa(int(handle.number)), partitionGroup)
+		if p == nil { // the leader exports its metrics
 			continue
 		}
 		n, s := strconv.Itoa(int(p.Number())), p.Stats()
@@ -122,9 +120,10 @@ func (k Collector) Collect(ch chan<- prometheus.Metric) {
 	_, bytes := k.c.store.Pending()
 	gauge(readModelLagDesc, k.c.store.Lag().Seconds())
 	gauge(readModelPendingDesc, float64(bytes))
-	gauge(diskUsedDesc, float64(k.c.journal.DiskBytes()))
-	if k.c.raft != nil {
-		k.c.raft.collect(gauge)
+	if k.c.member != nil {
+		k.c.member.collect(gauge)
+	} else {
+		gauge(diskUsedDesc, float64(k.c.journal.DiskBytes()))
 	}
 	if k.c.disk != nil {
 		gauge(diskFreeDesc, float64(k.c.disk.Free()))
@@ -133,8 +132,8 @@ func (k Collector) Collect(ch chan<- prometheus.Metric) {
 
 // Values and group label of atomix_role, as Zeebe dashboards expect them.
 const (
-	roleFollower, roleLeader = 1, 3
-	partitionGroup           = "raft-partition"
+	roleLeader     = 3
+	partitionGroup = "raft-partition"
 )
 
 // collectEvents exports the engine's event counters, omitting element types that never occurred.
@@ -165,16 +164,24 @@ func latencyHistogram(w partition.QueueLatency, number string) prometheus.Metric
 	return prometheus.MustNewConstHistogram(latencyDesc, uint64(w.Count), w.Total.Seconds(), buckets, number)
 }
 
-// collect exports the Raft metrics.
-func (n *raftNode) collect(gauge func(*prometheus.Desc, float64, ...string)) {
-	s := n.log.Load().Status()
-	truth := func(is bool) float64 {
-		if is {
-			return 1
-		}
-		return 0
+// collect exports the metrics of a node with a database.
+func (m *member) collect(gauge func(*prometheus.Desc, float64, ...string)) {
+	var up, leaderless float64
+	if m.Err() == nil {
+		up = 1
 	}
-	gauge(raftLeaderDesc, truth(s.Leader == n.id))
-	gauge(quorumDesc, truth(s.Leader != 0))
-	gauge(raftLagDesc, float64(s.Commit-min(s.Commit, n.applied.Load())))
+	for _, h := range m.c.partitions() {
+		if !h.hasLeader() {
+			leaderless++
+		}
+	}
+	gauge(databaseUpDesc, up)
+	gauge(nodesDesc, float64(len(m.membership().Nodes)))
+	gauge(leaderlessDesc, leaderless)
+	gauge(diskUsedDesc, float64(m.leaders.diskBytes()))
+}
+
+// DatabaseDownMetric returns the only metric of a node that cannot join its cluster.
+func DatabaseDownMetric() prometheus.Metric {
+	return prometheus.MustNewConstMetric(databaseUpDesc, prometheus.GaugeValue, 0)
 }

@@ -2,111 +2,101 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/service"
 )
 
-// outboxRelay delivers one partition's inter-partition messages and returns the acknowledgments to it. Its queue grows
-// with the outbox, which admission control bounds.
+// deliveryTimeout limits one attempt to deliver messages to another node.
+const deliveryTimeout = 30 * time.Second
+
+// outboxRelay delivers the inter-partition messages of a local partition and returns the acknowledgments to it. It
+// never reads the outbox, which may hold uncommitted messages, but keeps each message until it is delivered. Its queues
+// grow with the outbox, which admission control bounds.
 type outboxRelay struct {
-	c    *Cluster
-	from int32
+	from    *partitionHandle
+	senders *service.Group
 
-	mu           sync.Mutex
-	tasks        []func()
-	wake         chan struct{}
-	remote       map[int32][]state.Outgoing // queues for remote partitions; a key exists while its sender runs
-	retryPending bool                       // whether a rescan of the outbox is pending
+	mu     sync.Mutex
+	queues map[int32][]state.Outgoing // by target partition; a key exists while its sender runs
 }
 
-func newOutboxRelay(c *Cluster, from int32) *outboxRelay {
-	return &outboxRelay{c: c, from: from, wake: make(chan struct{}, 1), remote: map[int32][]state.Outgoing{}}
+func newOutboxRelay(from *partitionHandle) *outboxRelay {
+	return &outboxRelay{from: from, senders: service.NewGroup(), queues: map[int32][]state.Outgoing{}}
 }
 
-// send queues committed outbox messages for delivery. It does not block.
+// send queues committed messages for delivery. It does not block. One goroutine per target preserves their order.
 func (r *outboxRelay) send(messages []state.Outgoing) {
-	for _, m := range messages {
-		r.enqueue(func() { r.deliver(m) })
-	}
-}
-
-func (r *outboxRelay) enqueue(task func()) {
-	r.mu.Lock()
-	r.tasks = append(r.tasks, task)
-	r.mu.Unlock()
-	select {
-	case r.wake <- struct{}{}:
-	default:
-	}
-}
-
-// deliver submits a message to its target partition, or returns it to the sender if the target does not exist. An
-// undelivered message stays in the outbox until a retry or a restart.
-func (r *outboxRelay) deliver(m state.Outgoing) {
-	if m.To < 1 || int(m.To) > len(r.c.partitions) {
-		r.acknowledge(&engine.Acknowledge{To: m.To, Seq: m.Seq, Returned: m.Payload})
-		return
-	}
-	to := r.c.partitions[m.To-1].local.Load()
-	if to == nil {
-		r.forward(m)
-		return
-	}
-	err := to.Send(&engine.Receive{From: r.from, Seq: m.Seq, Payload: m.Payload}, func(_ any, err error) {
-		if err != nil {
-			r.retry()
-			return
-		}
-		r.enqueue(func() { r.acknowledge(&engine.Acknowledge{To: m.To, Seq: m.Seq}) })
-	})
-	if err != nil {
-		r.c.opts.Logger.Debug("inter-partition message delayed", "from", r.from, "to", m.To, "error", err)
-		r.retry()
-	}
-}
-
-// forward queues a message for a remote partition. One goroutine per target preserves the order.
-func (r *outboxRelay) forward(m state.Outgoing) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	list, sending := r.remote[m.To]
-	r.remote[m.To] = append(list, m)
-	if !sending && !r.c.RunInBackground(func(ctx context.Context) { r.drainRemote(ctx, m.To) }) {
-		delete(r.remote, m.To)
+	for _, m := range messages {
+		queue, hasSender := r.queues[m.To]
+		r.queues[m.To] = append(queue, m)
+		if !hasSender {
+			r.senders.Go(func() { r.drain(r.senders.Context(), m.To) })
+		}
 	}
 }
 
-// drainRemote sends the messages queued for a remote partition until none are left or a request fails.
-func (r *outboxRelay) drainRemote(ctx context.Context, to int32) {
-	for {
-		r.mu.Lock()
-		list := r.remote[to]
-		if len(list) == 0 {
-			delete(r.remote, to)
-			r.mu.Unlock()
-			return
-		}
-		chunk := list[:deliverySize(list)]
-		r.remote[to] = list[len(chunk):]
-		r.mu.Unlock()
-		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
-		err := r.c.raft.sendMessages(ctx, to, deliveryRequest{From: r.from, Messages: chunk})
-		cancel()
-		if err != nil {
-			r.c.opts.Logger.Debug("inter-partition messages delayed", "from", r.from, "to", to, "error", err)
-			r.mu.Lock()
-			delete(r.remote, to) // later messages must not overtake the failed ones
-			r.mu.Unlock()
-			r.retry()
-			return
-		}
-		for _, m := range chunk {
-			r.enqueue(func() { r.acknowledge(&engine.Acknowledge{To: to, Seq: m.Seq}) })
+// drain delivers the queue of a target until it is empty. Receivers ignore the duplicates that retries cause.
+func (r *outboxRelay) drain(ctx context.Context, to int32) {
+	for messages := r.dequeue(to); len(messages) > 0; messages = r.dequeue(to) {
+		for r.deliver(ctx, deliveryRequest{From: r.from.number, To: to, Messages: messages}) != nil {
+			if !service.Sleep(ctx, pollInterval) {
+				return
+			}
 		}
 	}
+}
+
+func (r *outboxRelay) dequeue(to int32) []state.Outgoing {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	queue := r.queues[to]
+	n := deliverySize(queue)
+	if r.queues[to] = queue[n:]; n == 0 {
+		delete(r.queues, to)
+	}
+	return queue[:n]
+}
+
+// deliver makes one attempt. Messages for a partition that does not exist are returned to the sender.
+func (r *outboxRelay) deliver(ctx context.Context, d deliveryRequest) error {
+	sender := r.from.local.Load()
+	if sender == nil {
+		return partition.ErrStopped
+	}
+	target, err := r.from.c.handleOf(ctx, d.To)
+	if err == nil {
+		err = target.receive(ctx, d)
+	}
+	if err != nil && !errors.Is(err, errNoSuchPartition) {
+		return err
+	}
+	for _, m := range d.Messages {
+		acknowledgment := &engine.Acknowledge{To: m.To, Seq: m.Seq}
+		if target == nil {
+			acknowledgment.Returned = m.Payload
+		}
+		_ = sender.Send(acknowledgment, func(any, error) {}) // otherwise the next leader sends the message again
+	}
+	return nil
+}
+
+func (r *outboxRelay) close() {
+	r.senders.Stop()
+	r.senders.Wait()
+}
+
+// deliveryRequest carries consecutive messages from one partition to another.
+type deliveryRequest struct {
+	From, To int32
+	Messages []state.Outgoing
 }
 
 // Limits of one deliveryRequest. A larger message is sent alone.
@@ -126,51 +116,43 @@ func deliverySize(list []state.Outgoing) int {
 	return len(list)
 }
 
-// retry schedules redelivery of the whole outbox; receivers ignore duplicates. It does nothing on a single node, where
-// partitions never move.
-func (r *outboxRelay) retry() {
-	if r.c.raft == nil {
-		return
+// receive returns nil once the partition's leader has committed all messages.
+func (h *partitionHandle) receive(ctx context.Context, d deliveryRequest) error {
+	local, remote := h.local.Load(), h.remote.Load()
+	if local != nil || remote == nil {
+		return d.commitOn(ctx, local)
 	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.retryPending {
-		return
+	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
+	defer cancel()
+	_, err := callDeliver.send(ctx, remote, d)
+	return err
+}
+
+func (m *member) handleDeliver(ctx context.Context, _ int64, d deliveryRequest) (none, error) {
+	return none{}, d.commitOn(ctx, m.c.localPartition(d.To))
+}
+
+// commitOn returns partition.ErrStopped if p is nil.
+func (d deliveryRequest) commitOn(ctx context.Context, p *partition.Partition) error {
+	if p == nil {
+		return partition.ErrStopped
 	}
-	r.retryPending = r.c.RunInBackground(func(ctx context.Context) {
+	results := make(chan error, len(d.Messages))
+	for _, m := range d.Messages {
+		receive := &engine.Receive{From: d.From, Seq: m.Seq, Payload: m.Payload}
+		if err := p.Send(receive, func(_ any, err error) { results <- err }); err != nil {
+			return err
+		}
+	}
+	for range d.Messages {
 		select {
-		case <-time.After(50 * time.Millisecond):
+		case err := <-results:
+			if err != nil {
+				return err
+			}
 		case <-ctx.Done():
-		}
-		r.mu.Lock()
-		r.retryPending = false
-		r.mu.Unlock()
-		if r.c.partitions[r.from-1].local.Load() != nil {
-			_ = r.c.journal.View(r.from, func(tx *state.Tx) { r.send(tx.Outbox.Pending()) }) // Err reports failures
-		}
-	})
-}
-
-func (r *outboxRelay) acknowledge(c *engine.Acknowledge) {
-	if from := r.c.partitions[r.from-1].local.Load(); from != nil { // otherwise the new leader resends
-		_ = from.Send(c, func(any, error) {})
-	}
-}
-
-// run executes queued deliveries and acknowledgments in order until the node has closed its partitions.
-func (r *outboxRelay) run() {
-	for {
-		select {
-		case <-r.wake:
-		case <-r.c.relayGroup.Stopping():
-			return
-		}
-		r.mu.Lock()
-		tasks := r.tasks
-		r.tasks = nil
-		r.mu.Unlock()
-		for _, task := range tasks {
-			task()
+			return ctx.Err()
 		}
 	}
+	return nil
 }

@@ -1,136 +1,188 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"sync"
+	"slices"
 	"sync/atomic"
-	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// partitionHandle routes commands to the leader of one partition. On a single node the leader is always local.
+// partitionHandle routes commands to the leader of one partition. Without a database the leader is always local.
 type partitionHandle struct {
-	c        *Cluster
-	number   int32
-	local    atomic.Pointer[partition.Partition] // nil unless this node is the leader
-	progress *partition.StepProgress             // progress according to the Raft log; nil on a single node
-
-	mu    sync.Mutex // held while the local partition is opened or closed
-	epoch int64      // leader epoch of the local partition; guarded by mu
+	c       *Cluster
+	number  int32
+	local   atomic.Pointer[partition.Partition] // nil unless this node is the leader
+	remote  atomic.Pointer[peer]                // nil unless another node has the lease
+	failure errorState                          // why this node cannot become the leader
+	relay   *outboxRelay                        // of the local partition; only open and close use it
 }
 
-// Number returns the partition number, starting at 1.
-func (s *partitionHandle) Number() int32 { return s.number }
+// partitions returns the handles of all partitions in order.
+func (c *Cluster) partitions() []*partitionHandle { return *c.handles.Load() }
 
-// Stats returns the counters of the partition, which must be local.
-func (s *partitionHandle) Stats() *partition.Stats { return s.local.Load().Stats() }
+// PartitionCount returns the number of partitions.
+func (c *Cluster) PartitionCount() int32 { return int32(len(c.partitions())) }
 
-// Err returns the failure of the local partition. Losing leadership is not a failure.
-func (s *partitionHandle) Err() error {
-	if p := s.local.Load(); p != nil && (s.c.raft == nil || !errors.Is(p.Err(), partition.ErrStopped)) {
-		return p.Err()
+// addHandles extends the list of partitions to count. Calls must not overlap.
+func (c *Cluster) addHandles(count int) {
+	all := slices.Clip(c.partitions())
+	for len(all) < count {
+		all = append(all, &partitionHandle{c: c, number: int32(len(all) + 1)})
+	}
+	c.handles.Store(&all)
+}
+
+// handleOf returns the handle of a partition, or errNoSuchPartition.
+func (c *Cluster) handleOf(ctx context.Context, number int32) (*partitionHandle, error) {
+	if number > c.PartitionCount() && c.member != nil { // it may just have been added
+		if _, err := c.member.heartbeat.renewals.Do(ctx); err != nil {
+			return nil, unavailable(err)
+		}
+	}
+	if number < 1 || number > c.PartitionCount() {
+		return nil, errNoSuchPartition
+	}
+	return c.partitions()[number-1], nil
+}
+
+var errNoSuchPartition = errors.New("the partition does not exist")
+
+// localPartition returns the partition if this node leads it, and nil otherwise.
+func (c *Cluster) localPartition(number int32) *partition.Partition {
+	if number < 1 || number > c.PartitionCount() {
+		return nil
+	}
+	return c.partitions()[number-1].local.Load()
+}
+
+func (c *Cluster) hasAllLeaders() bool {
+	return !slices.ContainsFunc(c.partitions(), func(h *partitionHandle) bool { return !h.hasLeader() })
+}
+
+// hasLeader reports whether the partition has a leader that is probably reachable.
+func (h *partitionHandle) hasLeader() bool {
+	remote := h.remote.Load()
+	return h.local.Load() != nil || remote != nil && !remote.isSuspect()
+}
+
+// open starts the partition on this node.
+func (h *partitionHandle) open(o partition.Options) (*partition.Partition, error) {
+	h.relay = newOutboxRelay(h)
+	o.Deliver = h.relay.send
+	p, err := partition.Open(o)
+	if err == nil {
+		h.local.Store(p)
+		h.failure.set(nil)
+	}
+	return p, err
+}
+
+// close stops the local partition, if there is one, and returns its failure. Being fenced is not a failure.
+func (h *partitionHandle) close() error {
+	p := h.local.Swap(nil)
+	if p == nil {
+		return nil
+	}
+	defer h.relay.close()
+	if err := p.Close(); !errors.Is(err, partition.ErrStopped) {
+		return err
 	}
 	return nil
+}
+
+// Err returns the reason why the partition does not work on this node although it should.
+func (h *partitionHandle) Err() error {
+	if h.c.member != nil {
+		return h.failure.Err()
+	}
+	if p := h.local.Load(); p != nil {
+		return p.Err()
+	}
+	return partition.ErrStopped
+}
+
+// partitionRequest is a command, or the wait for the response to a command that a previous leader has executed.
+type partitionRequest struct {
+	caller  engine.Caller
+	command engine.Command // nil for a wait
+	awaited uint64         // see partition.Moved
+}
+
+// runOn returns partition.ErrStopped if p is nil.
+func (r partitionRequest) runOn(ctx context.Context, p *partition.Partition) (any, error) {
+	switch {
+	case p == nil:
+		return nil, partition.ErrStopped
+	case r.command == nil:
+		return p.Await(ctx, r.awaited)
+	}
+	return p.Do(ctx, r.caller, r.command)
 }
 
 // Do executes a command on the partition leader and waits for the response.
-func (s *partitionHandle) Do(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
-	if s.c.raft == nil {
-		return s.local.Load().Do(ctx, caller, cmd)
+func (h *partitionHandle) Do(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
+	request, m := partitionRequest{caller: caller, command: cmd}, h.c.member
+	if m == nil {
+		return request.runOn(ctx, h.local.Load())
 	}
-	return s.routeToLeader(ctx, func(p *partition.Partition) (any, error) { return p.Do(ctx, caller, cmd) },
-		func(node uint64) (any, error) {
-			return s.c.raft.forwardCommand(ctx, node, s.number, caller.Principal, cmd)
-		})
-}
-
-// Send submits an internal command and passes the result to reply. If Send returns an error, the command was not
-// executed.
-func (s *partitionHandle) Send(cmd engine.Command, reply func(any, error)) error {
-	if p := s.local.Load(); p != nil {
-		return p.Send(cmd, reply)
-	}
-	if s.c.raft == nil {
-		return partition.ErrStopped
-	}
-	if !s.c.RunInBackground(func(ctx context.Context) {
-		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
-		defer cancel()
-		reply(s.Do(ctx, engine.Caller{}, cmd))
-	}) {
-		return partition.ErrStopped
-	}
-	return nil
-}
-
-// routeToLeader calls local or remote, depending on the current leader, and retries as long as the command was
-// certainly not executed. Graceful shutdown waits for it.
-func (s *partitionHandle) routeToLeader(
-	ctx context.Context, local func(*partition.Partition) (any, error), remote func(node uint64) (any, error),
-) (any, error) {
-	s.c.raft.routing.Add(1)
-	defer s.c.raft.routing.Add(-1)
+	m.routedCommands.Add(1)
+	defer m.routedCommands.Add(-1)
+	var held any
 	for {
-		owner := s.c.journal.Owner(s.number)
-		p := s.local.Load()
-		var v any
-		err := partition.ErrStopped
+		response, err := h.tryLeader(ctx, request)
+		if moved, ok := errors.AsType[*partition.Moved](err); ok {
+			request, held = partitionRequest{awaited: moved.Request}, cmp.Or(held, moved.Held)
+			continue
+		}
 		switch {
-		case owner.Node == s.c.raft.id && p != nil:
-			v, err = local(p)
-		case owner.Node != s.c.raft.id && owner.Node != 0:
-			v, err = remote(owner.Node)
-		}
-		if !errors.Is(err, partition.ErrStopped) {
-			return v, err
-		}
-		if err := s.c.raft.checkQuorum(); err != nil {
-			return nil, err
-		}
-		select {
-		case <-time.After(20 * time.Millisecond):
-		case <-ctx.Done():
-			return nil, &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf(
-				"Partition %d had no leader within the request timeout; the command was not executed. Send it again.", s.number)}
-		case <-s.c.raft.ctx.Done():
-			return nil, partition.ErrStopped
+		case !errors.Is(err, partition.ErrStopped):
+			return cmp.Or(response, held), err
+		case m.Err() == nil && m.pause(ctx):
+		case request.command == nil:
+			return nil, partition.UnknownOutcome(err)
+		default:
+			return nil, unavailable(cmp.Or(m.Err(), fmt.Errorf("partition %d has no reachable leader", h.number)))
 		}
 	}
 }
 
-// onLeaderChange asynchronously opens or closes the local partition after the Raft entry at index started an epoch.
-// Entries from before this node started, and superseded epochs, open nothing, because the local state may still lack
-// committed batches.
-func (s *partitionHandle) onLeaderChange(index uint64, epoch int64) {
-	since := s.c.raft.startIndex.Load()
-	s.c.RunInBackground(func(context.Context) {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		owner := s.c.journal.Owner(s.number)
-		if p := s.local.Load(); p != nil {
-			if s.epoch == owner.Epoch {
-				return
-			}
-			s.local.Store(nil)
-			_ = p.Close() // already fenced
-			s.c.opts.Logger.Info("lost partition leadership", "partition", s.number, "node", s.c.raft.address(owner.Node))
-		}
-		if owner.Node != s.c.raft.id || owner.Epoch != epoch || since == 0 || index <= since {
-			return
-		}
-		p, err := s.c.openPartition(s, owner.Epoch)
-		if err != nil {
-			s.c.opts.Logger.Error("cannot open partition; fix the cause and restart the server", "partition", s.number, "error",
-				err)
-			return
-		}
-		s.epoch = owner.Epoch
-		s.local.Store(p)
-		s.c.opts.Logger.Info("became partition leader", "partition", s.number, "epoch", owner.Epoch)
-		s.c.relays[s.number-1].retry()
-	})
+// tryLeader sends a request to the current leader. It returns partition.ErrStopped if the request can be sent again.
+func (h *partitionHandle) tryLeader(ctx context.Context, r partitionRequest) (any, error) {
+	local, remote := h.local.Load(), h.remote.Load()
+	if local != nil || remote == nil {
+		return r.runOn(ctx, local)
+	}
+	request, err := encodeRequest(h.number, r)
+	if err != nil {
+		return nil, err
+	}
+	response, err := callExecute.send(ctx, remote, request)
+	if errors.Is(err, partition.ErrStopped) {
+		return nil, err
+	}
+	if err != nil {
+		return nil, partition.UnknownOutcome(err)
+	}
+	return response.decode()
+}
+
+// handleExecute runs a request that another node has forwarded.
+func (m *member) handleExecute(ctx context.Context, _ int64, request commandRequest) (commandResponse, error) {
+	p := m.c.localPartition(request.Partition)
+	if p == nil || m.Err() != nil {
+		return encodeResponse(nil, partition.ErrStopped)
+	}
+	r, err := request.decode()
+	if err != nil {
+		return encodeResponse(nil, err)
+	}
+	if request.IsRestricted {
+		r.caller.Access = m.c.Access(request.Caller)
+	}
+	return encodeResponse(r.runOn(ctx, p))
 }

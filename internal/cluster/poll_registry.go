@@ -3,7 +3,6 @@ package cluster
 import (
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
@@ -11,10 +10,6 @@ import (
 
 // maxPolls limits the number of parked long polls. Further polls return without waiting.
 const maxPolls = 20_000
-
-// emptyQueueTTL is how long a job queue that was found empty is assumed to stay empty, unless a job is announced.
-// Expiry is only a safeguard.
-const emptyQueueTTL = time.Second
 
 // pollRegistry holds the long polls that wait for jobs. To avoid a thundering herd, an announcement wakes one poll,
 // which wakes the next if jobs may remain.
@@ -27,9 +22,7 @@ type pollRegistry struct {
 
 // pollQueue holds the polls for one tenant and job type in ticket order. It is deleted when it has none.
 type pollQueue struct {
-	polls   []*poll
-	version int64     // incremented by each announcement
-	emptyAt time.Time // when no jobs were found; reset by an announcement
+	polls []*poll
 }
 
 // poll is one registered long poll.
@@ -40,7 +33,6 @@ type poll struct {
 	claimed   bool            // a partition is executing cmd
 	result    chan pollResult // receives the result if the poll is claimed
 	queues    []engine.JobQueue
-	versions  []int64 // version of each queue at registration
 	ticket    int64
 	maxTicket int64 // last ticket that the wakeup applies to; later polls check for themselves
 }
@@ -82,11 +74,16 @@ func (p *pollRegistry) announce(queues []engine.JobQueue) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, w := range queues {
-		if q := p.waiting[w]; q != nil {
-			q.version++
-			q.emptyAt = time.Time{}
-			p.wake(w, p.lastTicket)
-		}
+		p.wake(w, p.lastTicket)
+	}
+}
+
+// wakeAllQueues wakes one poll for each queue.
+func (p *pollRegistry) wakeAllQueues() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for w := range p.waiting {
+		p.wake(w, p.lastTicket)
 	}
 }
 
@@ -120,33 +117,8 @@ func (p *pollRegistry) register(queues []engine.JobQueue) *poll {
 			p.waiting[w] = q
 		}
 		q.polls = append(q.polls, waiter)
-		waiter.versions = append(waiter.versions, q.version)
 	}
 	return waiter
-}
-
-// markEmpty records that a poll with unrestricted access found no jobs. It skips queues with an announcement since the
-// poll registered.
-func (p *pollRegistry) markEmpty(waiter *poll) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for i, w := range waiter.queues {
-		if q := p.waiting[w]; q != nil && q.version == waiter.versions[i] {
-			q.emptyAt = time.Now()
-		}
-	}
-}
-
-// isKnownEmpty reports whether all queues were recently found empty.
-func (p *pollRegistry) isKnownEmpty(queues []engine.JobQueue) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, w := range queues {
-		if q := p.waiting[w]; q == nil || time.Since(q.emptyAt) > emptyQueueTTL {
-			return false
-		}
-	}
-	return true
 }
 
 // unregister removes a poll and forwards any unused wakeup. If the poll was claimed, the caller must receive its
@@ -191,14 +163,5 @@ func (p *pollRegistry) removeLocked(waiter *poll) {
 		if len(q.polls) == 0 {
 			delete(p.waiting, w)
 		}
-	}
-}
-
-// wakeNext wakes another poll after cmd reached its job limit, since more jobs may be available.
-func (p *pollRegistry) wakeNext(cmd *engine.ActivateJobs) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, q := range cmd.Queues() {
-		p.wake(q, p.lastTicket)
 	}
 }

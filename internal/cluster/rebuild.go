@@ -15,7 +15,7 @@ import (
 
 // openReadModel opens the read model. With RebuildSearch, a corrupt one or one of another cluster is renamed and
 // replaced.
-func (c *Cluster) openReadModel(id journal.Identity) (err error) {
+func (c storeOpener) openReadModel(id journal.Identity) (err error) {
 	o := projection.Options{
 		Dir:             c.opts.Dir,
 		Cluster:         id.Cluster,
@@ -48,15 +48,12 @@ func (c *Cluster) openReadModel(id journal.Identity) (err error) {
 
 // hasReadModelGap reports whether the read model lacks batches of partition n that were trimmed. A read model that is
 // ahead of the journal is an error, because it would skip new batches as duplicates.
-func (c *Cluster) hasReadModelGap(n int32) (bool, error) {
+func (c storeOpener) hasReadModelGap(n int32) (bool, error) {
 	var done int64
 	if err := c.journal.View(n, func(tx *state.Tx) { done = tx.Meta().Position }); err != nil {
 		return false, err
 	}
 	seen := c.store.Position(n)
-	if seen > done && c.raft != nil { // the journal will catch up through Raft
-		return false, nil
-	}
 	if seen > done && !c.opts.RebuildSearch {
 		return false, fmt.Errorf("the journal is older than the read model beside it: partition %d has done %d batches, "+
 			"and the read model has seen %d; "+
@@ -68,7 +65,7 @@ func (c *Cluster) hasReadModelGap(n int32) (bool, error) {
 }
 
 // rebuildReadModel recreates the read model from the engine state. The partitions must not be running.
-func (c *Cluster) rebuildReadModel() error {
+func (c storeOpener) rebuildReadModel() error {
 	reason := "missing batches were trimmed from the journal"
 	if c.opts.RebuildSearch {
 		reason = "requested"
@@ -100,7 +97,7 @@ func (c *Cluster) rebuildReadModel() error {
 }
 
 // reemit emits records for all live entities of partition n, in chunks.
-func (c *Cluster) reemit(n int32, emit func([]record.Record) error) (err error) {
+func (c storeOpener) reemit(n int32, emit func([]record.Record) error) (err error) {
 	failed := c.journal.View(n, func(tx *state.Tx) {
 		err = commands.NewEngine(engine.Options{Partition: n, Partitions: c.opts.Partitions}).Reemit(tx, emit)
 	})

@@ -27,8 +27,8 @@ func trimAndClose(t *testing.T, c *Cluster) {
 	if err := c.store.Checkpoint(ctx); err != nil {
 		t.Fatal(err)
 	}
-	for _, p := range c.partitions {
-		if err := c.journal.Trim(p.Number(), c.store.Durable(p.Number())); err != nil {
+	for _, p := range c.partitions() {
+		if err := c.journal.Trim(p.number, c.store.Durable(p.number)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -89,7 +89,7 @@ func openPopulated(t *testing.T, dir string) *Cluster {
 		Name:   "rate",
 		Value:  []byte("17"),
 	}} {
-		if _, err := c.partitions[0].Do(context.Background(), engine.Caller{}, cmd); err != nil {
+		if _, err := c.partitions()[0].Do(context.Background(), engine.Caller{}, cmd); err != nil {
 			t.Fatal(err)
 		}
 	}

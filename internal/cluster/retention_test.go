@@ -30,10 +30,10 @@ func TestRetentionDeletesAndLogsExpiredInstances(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The cluster has no retention of its own, so only this housekeeper deletes instances.
-	keeper := &housekeeper{
+	keeper := &housekeeper{c: &Cluster{
 		store: c.store,
 		opts:  Options{Retention: time.Hour, Now: now.Load, Logger: slog.New(slog.NewTextHandler(&log, nil))},
-	}
+	}}
 	keeper.applyRetention()
 	if strings.Contains(log.String(), "removed") {
 		t.Errorf("too early: %s", &log)

@@ -2,143 +2,125 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"time"
 
-	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/tutti-io/tutti/internal/cluster/database"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
-	"github.com/tutti-io/tutti/internal/cluster/peer"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Names of the RPCs between nodes.
+// rpc is the name of a call between nodes, with the types of its request and response.
+type rpc[Request, Response any] string
+
+// none is an empty request, response or result.
+type none struct{}
+
+// The calls between nodes.
 const (
-	callStatus     = "hello"   // returns the node's status
-	callJoin       = "join"    // adds the sender to the cluster
-	callUpdateNode = "moved"   // updates the address of a member
-	callDrain      = "leave"   // moves partitions off a sender that is stopping or low on disk space
-	callCommand    = "command" // executes a command on a partition
-	callDeliver    = "letters" // delivers inter-partition messages
+	callPing     rpc[none, none]                                 = "Ping"
+	callProbe    rpc[none, none]                                 = "Probe"
+	callRefresh  rpc[none, none]                                 = "Refresh"
+	callHandOver rpc[database.Lease, []uint64]                   = "HandOver"
+	callExecute  rpc[commandRequest, commandResponse]            = "Execute"
+	callActivate rpc[activationRequest, commandResponse]         = "Activate"
+	callJobHint  rpc[engine.JobQueue, none]                      = "JobHint"
+	callDeliver  rpc[deliveryRequest, none]                      = "Deliver"
+	callFlush    rpc[projection.Positions, none]                 = "Flush"
+	callChanges  rpc[projection.Positions, projection.ChangeSet] = "Changes"
+	callTimers   rpc[[]int64, []Timer]                           = "Timers"
 )
 
-// forwardCommand executes a command on a partition that another node leads.
-func (n *raftNode) forwardCommand(
-	ctx context.Context, node uint64, number int32, principal identity.Principal, cmd engine.Command,
-) (any, error) {
-	name, bytes, err := encodeValue(commandTypes, cmd)
-	if err != nil {
-		return nil, err
-	}
-	body, err := wireEncoder.Marshal(commandRequest{Partition: number, Caller: principal, Name: name, Command: bytes})
-	if err != nil {
-		return nil, err
-	}
-	response, err := n.call(ctx, node, callCommand, body)
-	if err != nil {
-		return nil, err
-	}
-	return decodeResponse(response)
+// envelope wraps a request. A node's id lasts for one session, and a node learns ids only from its own session. A call
+// with the right id therefore cannot come from a history that a database failover has lost.
+type envelope[Request any] struct {
+	From, To int64
+	Request  Request
 }
 
-// call performs an RPC. It returns partition.ErrStopped if the request was never sent, and a DeadlineExceeded rejection
-// if the outcome is unknown.
-func (n *raftNode) call(ctx context.Context, node uint64, name string, body []byte) ([]byte, error) {
-	response, err := n.peer.Call(ctx, n.address(node), name, body)
-	refusal := (*peer.Refusal)(nil)
+// send calls another node. The error is partition.ErrStopped if the node has certainly not handled the request.
+func (name rpc[Request, Response]) send(ctx context.Context, to *peer, request Request) (response Response, _ error) {
+	if to.isRemoved.Load() {
+		return response, partition.ErrStopped
+	}
+	body, err := wireEncoder.Marshal(envelope[Request]{to.m.id, to.id, request})
+	if err != nil {
+		return response, err
+	}
+	body, wasSent, err := to.m.transport.Call(ctx, to.address, string(name), body)
 	switch {
-	case err == nil:
-		return response, nil
-	case errors.Is(err, peer.ErrUnreachable):
-		return nil, partition.ErrStopped
-	case errors.As(err, &refusal):
-		return nil, fmt.Errorf("request failed on another node: %w", err)
+	case !wasSent:
+		if ctx.Err() != context.Canceled && to.failedAt.Swap(new(time.Now())) == nil && to.m.ended.Err() == nil {
+			to.m.c.opts.Logger.Warn("Cannot reach another node.", "address", to.address, "error", err)
+		}
+		return response, partition.ErrStopped
+	case err != nil:
+		return response, fmt.Errorf("the call to the node at %s failed: %w", to.address, err)
+	case len(body) == 0:
+		return response, partition.ErrStopped
 	}
-	return nil, &engine.Rejection{
-		Code: engine.DeadlineExceeded,
-		Message: "The partition leader did not respond in time. " +
-			"The command may have been executed: check the result before sending it again.",
-	}
+	to.failedAt.Store(nil)
+	err = wireDecoder.Unmarshal(body, &response)
+	return response, err
 }
 
-// handleCommand executes a command forwarded by another node.
-func (n *raftNode) handleCommand(ctx context.Context, from uint64, body []byte) ([]byte, error) {
-	if _, known := n.nodeByID(from); !known { // the sender was removed, or its join is not applied here yet
-		return encodeResponse(nil, partition.ErrStopped)
-	}
-	var a commandRequest
-	if err := wireDecoder.Unmarshal(body, &a); err != nil {
+// sendWithinLease is send with the lease duration as a time limit.
+func (name rpc[Request, Response]) sendWithinLease(ctx context.Context, to *peer, request Request) (Response, error) {
+	ctx, cancel := context.WithTimeout(ctx, to.m.opts.Lease)
+	defer cancel()
+	return name.send(ctx, to, request)
+}
+
+// serve decodes a request, passes it to handle and encodes the response.
+func (rpc[Request, Response]) serve(
+	ctx context.Context, call envelope[cbor.RawMessage],
+	handle func(ctx context.Context, from int64, request Request) (Response, error),
+) ([]byte, error) {
+	var request Request
+	if err := wireDecoder.Unmarshal(call.Request, &request); err != nil {
 		return nil, err
 	}
-	cmd, err := decodeValue(commandTypes, a.Name, a.Command)
-	if rejection := (*engine.Rejection)(nil); errors.As(err, &rejection) {
-		return encodeResponse(nil, rejection)
-	}
+	response, err := handle(ctx, call.From, request)
 	if err != nil {
 		return nil, err
 	}
-	p := n.localPartition(a.Partition)
-	if p == nil {
-		return encodeResponse(nil, partition.ErrStopped)
-	}
-	return encodeResponse(p.Do(ctx, engine.Caller{Principal: a.Caller, Access: n.c.Access(a.Caller)},
-		cmd.(engine.Command)))
+	return wireEncoder.Marshal(response)
 }
 
-// localPartition returns the partition if this node leads it, and nil otherwise.
-func (n *raftNode) localPartition(number int32) *partition.Partition {
-	if number < 1 || int(number) > len(n.c.partitions) {
-		return nil
-	}
-	return n.c.partitions[number-1].local.Load()
-}
-
-// deliveryRequest carries inter-partition messages from one partition to another.
-type deliveryRequest struct {
-	From     int32
-	Messages []state.Outgoing
-}
-
-// sendMessages delivers messages to a remote partition. It returns nil only if all were accepted.
-func (n *raftNode) sendMessages(ctx context.Context, to int32, l deliveryRequest) error {
-	body, err := wireEncoder.Marshal(l)
-	if err != nil {
-		return err
-	}
-	owner := n.c.journal.Owner(to).Node
-	if owner == 0 || owner == n.id {
-		return partition.ErrStopped
-	}
-	_, err = n.call(ctx, owner, callDeliver, body)
-	return err
-}
-
-// handleMessages delivers messages from another node and waits until they are committed.
-func (n *raftNode) handleMessages(ctx context.Context, _ uint64, body []byte) ([]byte, error) {
-	var l deliveryRequest
-	if err := wireDecoder.Unmarshal(body, &l); err != nil {
+// handleCall serves a call from another node. An empty response means that the call is for another session.
+func (m *member) handleCall(ctx context.Context, method string, body []byte) ([]byte, error) {
+	var call envelope[cbor.RawMessage]
+	if err := wireDecoder.Unmarshal(body, &call); err != nil || call.To != m.id || m.ended.Err() != nil {
 		return nil, err
 	}
-	taken := make(chan error, len(l.Messages))
-	for _, m := range l.Messages {
-		p := n.localPartition(m.To)
-		if p == nil {
-			return nil, partition.ErrStopped
-		}
-		if err := p.Send(&engine.Receive{From: l.From, Seq: m.Seq, Payload: m.Payload},
-			func(_ any, err error) { taken <- err }); err != nil {
-			return nil, err
-		}
+	switch method {
+	case string(callPing):
+		return wireEncoder.Marshal(none{})
+	case string(callProbe):
+		return callProbe.serve(ctx, call, m.handleProbe)
+	case string(callRefresh):
+		return callRefresh.serve(ctx, call, func(ctx context.Context, _ int64, _ none) (none, error) {
+			return none{}, m.refresh(ctx)
+		})
+	case string(callHandOver):
+		return callHandOver.serve(ctx, call, m.handleHandOver)
+	case string(callExecute):
+		return callExecute.serve(ctx, call, m.handleExecute)
+	case string(callActivate):
+		return callActivate.serve(ctx, call, m.c.jobs.handleActivate)
+	case string(callJobHint):
+		return callJobHint.serve(ctx, call, m.c.jobs.handleHint)
+	case string(callDeliver):
+		return callDeliver.serve(ctx, call, m.handleDeliver)
+	case string(callFlush):
+		return callFlush.serve(ctx, call, m.visibility.handleFlush)
+	case string(callChanges):
+		return callChanges.serve(ctx, call, m.handleChanges)
+	case string(callTimers):
+		return callTimers.serve(ctx, call, m.handleTimers)
 	}
-	for range l.Messages {
-		select {
-		case err := <-taken:
-			if err != nil {
-				return nil, err
-			}
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		}
-	}
-	return nil, nil
+	return nil, fmt.Errorf("this version does not know the call %q", method)
 }

@@ -12,17 +12,19 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
+// storeOpener opens and recovers the stores of a single node.
+type storeOpener struct{ *Cluster }
+
 // openStores opens the journal and the read model, verifies that they belong together, and replays missing batches.
-func (c *Cluster) openStores() (err error) {
+func (c storeOpener) openStores() (err error) {
 	dir := ""
 	if c.opts.Dir != "" {
 		dir = filepath.Join(c.opts.Dir, "journal")
 	}
 	if c.journal, err = journal.Open(journal.Options{
-		Dir:        dir,
-		FS:         c.opts.FS,
-		Logger:     c.opts.Logger,
-		Replicated: c.raft != nil,
+		Dir:    dir,
+		FS:     c.opts.FS,
+		Logger: c.opts.Logger,
 	}); err != nil {
 		return err
 	}
@@ -50,11 +52,6 @@ func (c *Cluster) openStores() (err error) {
 		}
 		needsRebuild = needsRebuild || lacks
 	}
-	if needsRebuild && !c.opts.RebuildSearch && c.raft != nil && !c.raft.hasInitMarker(markerBootstrap) {
-		if err := c.raft.repairFromPeer(); err != nil {
-			return err
-		}
-	}
 	if needsRebuild {
 		if err := c.rebuildReadModel(); err != nil {
 			return err
@@ -73,7 +70,7 @@ func (c *Cluster) openStores() (err error) {
 
 // forkIdentity assigns a new cluster id after a restore or a forced rebuild, where history diverges from other copies.
 // This prevents combining a journal and a read model whose keys mean different things.
-func (c *Cluster) forkIdentity(id journal.Identity) (journal.Identity, error) {
+func (c storeOpener) forkIdentity(id journal.Identity) (journal.Identity, error) {
 	if c.opts.Dir == "" {
 		return id, nil
 	}

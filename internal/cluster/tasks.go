@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/tutti-io/tutti/internal/service"
 )
@@ -13,6 +14,11 @@ import (
 // WaitIdle wait for it. If the cluster is already closing, RunInBackground does nothing and returns false.
 func (c *Cluster) RunInBackground(task func(context.Context)) bool {
 	return c.tasks.start(c.background, task)
+}
+
+// RunPeriodically calls task after each interval until the cluster closes. WaitIdle does not wait for it.
+func (c *Cluster) RunPeriodically(interval time.Duration, task func()) {
+	c.background.Every(interval, task)
 }
 
 // taskSet tracks finite background tasks so that WaitIdle can wait for them.

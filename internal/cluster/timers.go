@@ -2,8 +2,11 @@ package cluster
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"slices"
 
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -16,11 +19,35 @@ type Timer struct {
 
 // Timers returns the timers of the given element instances, earliest first. All must belong to one process instance. It
 // reads the engine state, since the read model has no timers.
-func (c *Cluster) Timers(keys ...int64) (found []Timer, err error) {
-	if len(keys) == 0 || keys[0]>>51 < 1 || keys[0]>>51 > int64(c.opts.Partitions) {
+func (c *Cluster) Timers(ctx context.Context, keys ...int64) ([]Timer, error) {
+	if len(keys) == 0 {
 		return nil, nil
 	}
-	err = c.journal.View(int32(keys[0]>>51), func(tx *state.Tx) {
+	h, err := c.handleOf(ctx, engine.PartitionOf(keys[0]))
+	if errors.Is(err, errNoSuchPartition) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	if leader := h.remote.Load(); leader != nil {
+		return callTimers.sendWithinLease(ctx, leader, keys)
+	}
+	if c.member != nil {
+		return c.member.handleTimers(ctx, c.member.id, keys)
+	}
+	return readTimers(func(read func(*state.Tx)) error { return c.journal.View(h.number, read) }, keys)
+}
+
+func (m *member) handleTimers(_ context.Context, _ int64, keys []int64) ([]Timer, error) {
+	l := m.leaders.get(engine.PartitionOf(keys[0]))
+	if l == nil || !l.hasOpened.Load() {
+		return nil, ErrStopped
+	}
+	return readTimers(l.replica.View, keys)
+}
+
+func readTimers(view func(func(*state.Tx)) error, keys []int64) (found []Timer, err error) {
+	err = view(func(tx *state.Tx) {
 		var names []string // element ids of the process definition
 		for _, instance := range keys {
 			for _, t := range tx.TimersOf(instance) {

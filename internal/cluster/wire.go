@@ -37,20 +37,44 @@ func must[M any](mode M, err error) M {
 	return mode
 }
 
-// commandRequest is a command forwarded to a remote partition.
+// commandRequest is the wire form of a partitionRequest.
 type commandRequest struct {
-	Partition int32
-	Caller    identity.Principal
-	Name      string // Go type of Command
-	Command   cbor.RawMessage
+	Partition    int32
+	Caller       identity.Principal
+	IsRestricted bool   // whether the caller's permissions apply
+	Name         string // Go type of Command; empty for a wait
+	Command      cbor.RawMessage
+	Awaited      uint64
+}
+
+func encodeRequest(number int32, r partitionRequest) (request commandRequest, err error) {
+	request = commandRequest{
+		Partition: number, Caller: r.caller.Principal, IsRestricted: r.caller.Access != nil, Awaited: r.awaited,
+	}
+	if r.command != nil {
+		request.Name, request.Command, err = encodeValue(commandTypes, r.command)
+	}
+	return request, err
+}
+
+// decode is the inverse of encodeRequest, except that it leaves the caller's permissions to the receiver.
+func (r *commandRequest) decode() (partitionRequest, error) {
+	request := partitionRequest{caller: engine.Caller{Principal: r.Caller}, awaited: r.Awaited}
+	if r.Name == "" {
+		return request, nil
+	}
+	command, err := decodeValue(commandTypes, r.Name, r.Command)
+	request.command, _ = command.(engine.Command)
+	return request, err
 }
 
 // commandResponse is the result of a commandRequest.
 type commandResponse struct {
-	Name    string // Go type of Value; empty for a nil response
-	Value   cbor.RawMessage
-	Refused *engine.Rejection
-	Moved   bool // not executed, because the node does not lead the partition
+	Name        string // Go type of Value; empty for a nil response
+	Value       cbor.RawMessage
+	Rejection   *engine.Rejection
+	IsNotLeader bool   // the request was not executed
+	Awaited     uint64 // if not 0, the result is a partition.Moved with Value as the held response
 }
 
 // responseTypes lists the types of non-nil command responses by name.
@@ -89,7 +113,7 @@ func encodeValue(known map[string]reflect.Type, v any) (name string, bytes []byt
 		}
 		v = wire
 	case *globaltables.SeedIdentity:
-		v = wireSeedIdentity{Entries: rowsOf(c.Entries), Elsewhere: c.ExternalTypes}
+		v = wireSeedIdentity{Entries: rowsOf(c.Entries), ExternalTypes: c.ExternalTypes}
 	}
 	bytes, err = wireEncoder.Marshal(v)
 	return name, bytes, err
@@ -148,8 +172,8 @@ func (s wireDeployment) command() (engine.Command, error) {
 
 // wireSeedIdentity is the wire form of SeedIdentity, with entries in their storage encoding.
 type wireSeedIdentity struct {
-	Entries   []wireRow
-	Elsewhere []identity.Type
+	Entries       []wireRow
+	ExternalTypes []identity.Type
 }
 
 type wireRow struct{ ID, Value []byte }
@@ -163,7 +187,7 @@ func rowsOf(entries []identity.Entry) []wireRow {
 }
 
 func (i wireSeedIdentity) command() (engine.Command, error) {
-	c := &globaltables.SeedIdentity{ExternalTypes: i.Elsewhere}
+	c := &globaltables.SeedIdentity{ExternalTypes: i.ExternalTypes}
 	for _, r := range i.Entries {
 		e, err := identity.DecodeRow(r.ID, r.Value)
 		if err != nil {
@@ -174,36 +198,34 @@ func (i wireSeedIdentity) command() (engine.Command, error) {
 	return c, nil
 }
 
-// encodeResponse encodes the result of a command as a commandResponse.
-func encodeResponse(v any, err error) ([]byte, error) {
-	var a commandResponse
+// encodeResponse converts the result of a command. It passes unexpected errors through.
+func encodeResponse(v any, err error) (r commandResponse, _ error) {
+	if moved, ok := errors.AsType[*partition.Moved](err); ok {
+		r.Awaited, v, err = moved.Request, moved.Held, nil
+	}
 	switch {
 	case errors.Is(err, partition.ErrStopped):
-		a.Moved = true
-	case errors.As(err, &a.Refused):
-	case err != nil:
-		return nil, err
-	case v != nil:
-		if a.Name, a.Value, err = encodeValue(responseTypes, v); err != nil {
-			return nil, err
-		}
+		return commandResponse{IsNotLeader: true}, nil
+	case errors.As(err, &r.Rejection):
+		return r, nil
+	case err == nil && v != nil:
+		r.Name, r.Value, err = encodeValue(responseTypes, v)
 	}
-	return wireEncoder.Marshal(a)
+	return r, err
 }
 
-// decodeResponse is the inverse of encodeResponse.
-func decodeResponse(bytes []byte) (any, error) {
-	var a commandResponse
-	if err := wireDecoder.Unmarshal(bytes, &a); err != nil {
-		return nil, err
-	}
+// decode is the inverse of encodeResponse.
+func (r *commandResponse) decode() (v any, err error) {
 	switch {
-	case a.Moved:
+	case r.IsNotLeader:
 		return nil, partition.ErrStopped
-	case a.Refused != nil:
-		return nil, a.Refused
-	case a.Name == "":
-		return nil, nil
+	case r.Rejection != nil:
+		return nil, r.Rejection
+	case r.Name != "":
+		v, err = decodeValue(responseTypes, r.Name, r.Value)
 	}
-	return decodeValue(responseTypes, a.Name, a.Value)
+	if err == nil && r.Awaited != 0 {
+		return nil, &partition.Moved{Request: r.Awaited, Held: v}
+	}
+	return v, err
 }

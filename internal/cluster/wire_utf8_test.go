@@ -12,7 +12,7 @@ func TestWirePreservesInvalidUTF8(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := decodeResponse(encoded); err != nil || !reflect.DeepEqual(got, want) {
+	if got, err := encoded.decode(); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("got %q, %v, want %q", got, err, want)
 	}
 }

@@ -34,13 +34,14 @@ type Config struct {
 	TrustedProxies []netip.Prefix // proxies whose X-Forwarded-For and X-Forwarded-Prefix headers are trusted
 	ContextPath    string         // "" or a path prefix such as "/tutti"
 	CORSOrigins    []string
-	Partitions     int // 1 to 1024; fixed when the data directory is created
+	Partitions     int // 1 to 1024, or 0 if it is not set
 
-	Peers           []string      // host:port of all nodes; empty for a single node
-	Node            string        // this node's address or index in Peers; empty to detect it
-	NodeListen      string        // bind address for peer connections; empty to derive it from Peers
-	ClusterSecret   []byte        // shared secret that authenticates peers
-	ElectionTimeout time.Duration // time after which an unreachable leader is replaced
+	Database      string // URL, which may contain a password; empty for a single node
+	Migrate       bool
+	PeerListen    string // empty to derive it from Listen
+	PeerAdvertise string // empty to derive it from PeerListen
+	Lease         time.Duration
+	SnapshotBytes int
 
 	Auth                  string // On, Off, or Auto: on unless the APIs listen on loopback only
 	DisableAuthorizations bool   // authenticated callers have all permissions
@@ -140,7 +141,8 @@ func Load(from Sources) (Config, []Warning, error) {
 			return Config{}, nil, fmt.Errorf("--%s: %w", s.flag, err)
 		}
 	}
-	if err := errors.Join(c.validateSecurity(), c.completeStores(env), c.validateExporters()); err != nil {
+	err = errors.Join(c.validateSecurity(), c.validateCluster(), c.completeStores(env), c.validateExporters())
+	if err != nil {
 		return Config{}, nil, err
 	}
 	c.GlobalListeners = validListeners(c.GlobalListeners)

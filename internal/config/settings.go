@@ -85,10 +85,15 @@ var serverSettings = []setting{
 		},
 	},
 	{
-		name: "partitions", flag: "partitions", defaultValue: "1",
+		name: "partitions", flag: "partitions",
 		aliases: []string{"camunda.cluster.partition-count", "zeebe.broker.cluster.partitions-count"},
-		usage:   "number of partitions, 1 to 1024; fixed once the data directory exists",
-		set:     intSetter(func(c *Config) *int { return &c.Partitions }, 1, 1024),
+		usage:   "number of partitions of a new cluster, 1 to 1024; default: 1, or 13 with --database",
+		set: func(c *Config, value string) error {
+			if c.Partitions = 0; value == "" {
+				return nil
+			}
+			return intSetter(func(c *Config) *int { return &c.Partitions }, 1, 1024)(c, value)
+		},
 	},
 	{
 		name: "reindex", flag: "reindex", defaultValue: "false",

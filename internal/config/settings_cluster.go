@@ -4,92 +4,72 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"strings"
 	"time"
 )
 
 var clusterSettings = []setting{
 	{
-		name: "cluster.peers", flag: "peers",
-		aliases: []string{"camunda.cluster.initial-contact-points", "zeebe.broker.cluster.initial-contact-points"},
-		usage:   "comma-separated addresses of all nodes, including this one; empty for a single node",
-		set:     setPeers,
-	},
-	{
-		name: "cluster.node", flag: "node",
-		aliases: []string{"camunda.cluster.node-id", "zeebe.broker.cluster.node-id"},
-		usage:   "this node's address or zero-based index in the peer list; detected by default",
+		name: "database", flag: "database",
+		usage: "URL of the PostgreSQL database that the nodes of a cluster share; --data is then a cache",
 		set: func(c *Config, value string) error {
-			c.Node = strings.TrimSpace(value)
+			c.Database = strings.TrimSpace(value) // the driver validates it without quoting the password
 			return nil
 		},
 	},
 	{
-		name: "cluster.listen", flag: "node-listen",
-		usage: "listen address for peer connections, if it differs from the address in the peer list",
-		set: func(c *Config, value string) error {
-			if c.NodeListen = strings.TrimSpace(value); c.NodeListen == "" {
-				return nil
-			}
-			if _, port, err := net.SplitHostPort(c.NodeListen); err != nil || port == "" {
-				return fmt.Errorf("expected an address as host:port, found %q", value)
-			}
-			return nil
-		},
+		name: "cluster.migrate", flag: "migrate", defaultValue: "true",
+		usage: "create or upgrade the database schema at startup",
+		set:   boolSetter(func(c *Config) *bool { return &c.Migrate }),
 	},
 	{
-		name: "cluster.secret-file", flag: "cluster-secret-file",
-		usage: "file with the nodes' shared secret (at least 32 characters); required across machines",
-		set:   loadClusterSecret,
+		name: "cluster.peer-listen", flag: "peer-listen",
+		usage: "address for other nodes; default: a free loopback port, or port " + DefaultPeerPort +
+			" if --listen is not on loopback",
+		set: peerAddressSetter(func(c *Config) *string { return &c.PeerListen }),
 	},
 	{
-		name: "cluster.election-timeout", flag: "election-timeout", defaultValue: "500ms",
-		usage: "time after which an unreachable leader is replaced",
+		name: "cluster.peer-advertise", flag: "peer-advertise",
+		usage: "address at which other nodes reach this one, if it differs from --peer-listen",
+		set:   peerAddressSetter(func(c *Config) *string { return &c.PeerAdvertise }),
+	},
+	{
+		name: "cluster.lease", flag: "lease", defaultValue: "3s",
+		usage: "time after which other nodes take over the partitions of an unresponsive node",
 		set: func(c *Config, value string) error {
 			d, err := time.ParseDuration(strings.TrimSpace(value))
-			if err != nil || d < 100*time.Millisecond || d > time.Minute {
-				return fmt.Errorf("expected a duration from 100ms to 1m, found %q", value)
+			if err != nil || d < time.Second || d > time.Minute {
+				return fmt.Errorf("expected a duration from 1s to 1m, found %q", value)
 			}
-			c.ElectionTimeout = d
+			c.Lease = d
 			return nil
 		},
 	},
+	{
+		name: "cluster.snapshot-bytes", defaultValue: "0",
+		usage: "bytes of state changes between two snapshots of a partition in the database; 0 selects 4 to 16 MiB",
+		set:   intSetter(func(c *Config) *int { return &c.SnapshotBytes }, 0, 1<<30),
+	},
 }
 
-func setPeers(c *Config, value string) error {
-	c.Peers = nil
-	for address := range strings.SplitSeq(value, ",") {
-		if address = strings.TrimSpace(address); address == "" {
-			continue
-		}
-		host, port, err := net.SplitHostPort(address)
-		if err != nil && !strings.Contains(address, ":") {
-			host, port, err = address, DefaultPeerPort, nil
-		}
-		if err != nil || host == "" || port == "" || port == "0" {
-			return fmt.Errorf("expected addresses as host:port, separated by commas, found %q", address)
-		}
-		c.Peers = append(c.Peers, net.JoinHostPort(host, port))
-	}
-	return nil
-}
-
-// DefaultPeerPort is used for peers that are listed without a port.
+// DefaultPeerPort is the port for other nodes of a server that is reachable from other machines.
 const DefaultPeerPort = "26502"
 
-// loadClusterSecret reads ClusterSecret from the file named by value. An empty value clears the secret.
-func loadClusterSecret(c *Config, value string) error {
-	if c.ClusterSecret = nil; strings.TrimSpace(value) == "" {
+func peerAddressSetter(field func(*Config) *string) func(*Config, string) error {
+	return func(c *Config, value string) error {
+		value = strings.TrimSpace(value)
+		if _, port, err := net.SplitHostPort(value); value != "" && (err != nil || port == "") {
+			return fmt.Errorf("expected an address as host:port, found %q", value)
+		}
+		*field(c) = value
 		return nil
 	}
-	text, err := os.ReadFile(strings.TrimSpace(value))
-	if err != nil {
-		return fmt.Errorf("reading the cluster secret: %w", err)
+}
+
+// validateCluster rejects settings that need a database, because the nodes would silently be separate servers.
+func (c *Config) validateCluster() error {
+	if c.Database == "" && (c.PeerListen != "" || c.PeerAdvertise != "") {
+		return errors.New("--peer-listen and --peer-advertise need --database, through which the nodes find each other")
 	}
-	if len(strings.TrimSpace(string(text))) == 0 {
-		return errors.New("the cluster secret file is empty; generate a secret with: openssl rand -hex 32")
-	}
-	c.ClusterSecret = text
 	return nil
 }

@@ -56,6 +56,8 @@ type ActivatedJob struct {
 type Activated struct {
 	Jobs []ActivatedJob
 	Next *JobCursor // set if the scan stopped at a limit other than Max, so more jobs may follow
+
+	IsExhausted bool // the queues are now empty for all callers
 }
 
 // Limits on the jobs that one ActivateJobs skips: those that the caller may not work on, and those too large to return.
@@ -94,9 +96,12 @@ func (c *ActivateJobs) Execute(tx *Tx, call Call) (any, *Rejection) {
 			r.consume()
 		}
 	}
+	out.IsExhausted = c.From == nil
 	for i, q := range queues {
 		if readers[i].finish() {
 			tx.Jobs.retractAnnouncement(q)
+		} else {
+			out.IsExhausted = false
 		}
 		if !c.WithLease {
 			tx.Jobs.countLeaseSkip(q)

@@ -22,16 +22,7 @@ import (
 
 // partitionOf returns the partition of a correlation key.
 func (ss *Subscriptions) partitionOf(correlationKey string) int32 {
-	return CorrelationPartition(correlationKey, ss.tx.engine.opts.Partitions)
-}
-
-// CorrelationPartition returns the partition of a correlation key in a cluster with the given number of partitions.
-func CorrelationPartition(correlationKey string, partitions int32) int32 {
-	var h uint32
-	for i := 0; i < len(correlationKey); i++ {
-		h = 31*h + uint32(correlationKey[i])
-	}
-	return int32(h%uint32(partitions)) + 1
+	return ss.tx.Routing().CorrelationPartition(correlationKey)
 }
 
 // openMessage subscribes n to a message.

@@ -36,12 +36,12 @@ type HoldReply struct{ Value any }
 
 // Distribute sends m to all other partitions. The caller receives value once all have sent a DistributionAck for key.
 func (ob *Outbox) Distribute(key int64, m PartitionMessage, call Call, value any) (any, *Rejection) {
-	others := ob.tx.engine.opts.Partitions - 1
+	others := ob.tx.Routing().Partitions - 1
 	if others == 0 {
 		return value, nil
 	}
 	ob.tx.State.Outbox.PutDistribution(&state.Distribution{Key: key, Remaining: others, Request: call.Request})
-	for p := int32(1); p <= ob.tx.engine.opts.Partitions; p++ {
+	for p := int32(1); p <= ob.tx.Routing().Partitions; p++ {
 		if p != ob.tx.engine.opts.Partition {
 			ob.tx.Send(p, m)
 		}

@@ -24,7 +24,7 @@ func (ds *Definitions) DeleteProcess(d *state.Definition) {
 	clear(ds.tx.engine.latestVersions)
 	d.State, d.Latest = StateDraining, false
 	if ds.tx.isFirstPartition() {
-		d.DrainingPartitions = ds.tx.Options().Partitions - 1
+		d.DrainingPartitions = ds.tx.Routing().Partitions - 1
 	}
 	ds.emitProcess(d)
 	ds.updateDraining(d)

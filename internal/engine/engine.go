@@ -28,7 +28,7 @@ const (
 // Options configures an Engine.
 type Options struct {
 	Partition  int32       // number of this partition, starting at 1
-	Partitions int32       // number of partitions in the cluster
+	Partitions int32       // number of partitions, unless the state has its own routing; see Tx.Routing
 	Limits     feel.Limits // evaluation limits, shared by all expressions of a step
 	// UniqueBusinessIDs rejects a new process instance while an active instance of the process has its business id.
 	UniqueBusinessIDs bool

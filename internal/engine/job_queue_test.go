@@ -12,6 +12,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // commandDriver routes commands as a cluster does and runs until idle after each.
@@ -38,7 +39,7 @@ func (d commandDriver) submit(cmd engine.Command) uint64 {
 	case commands.ByKey:
 		partition = engine.PartitionOf(route.Key)
 	case commands.ByCorrelation:
-		partition = engine.CorrelationPartition(route.CorrelationKey, int32(len(d.partitions)))
+		partition = state.NewRouting(1, int32(len(d.partitions))).CorrelationPartition(route.CorrelationKey)
 	}
 	return d.send(partition, cmd)[0]
 }

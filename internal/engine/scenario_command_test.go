@@ -15,6 +15,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/engine/modification"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // arguments holds the arguments of a scenario command. A first argument without a value is the subject.
@@ -173,7 +174,7 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 	case "create":
 		return s.parseCreate(a)
 	case "publish":
-		return engine.CorrelationPartition(a.text("key"), int32(len(s.partitions))), &engine.PublishMessage{
+		return state.NewRouting(1, int32(len(s.partitions))).CorrelationPartition(a.text("key")), &engine.PublishMessage{
 			Name:           a.subject,
 			CorrelationKey: a.text("key"),
 			ID:             a.text("id"),
@@ -181,7 +182,7 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 			Variables:      a.input,
 		}, nil
 	case "correlate":
-		return engine.CorrelationPartition(a.text("key"), int32(len(s.partitions))), &engine.CorrelateMessage{
+		return state.NewRouting(1, int32(len(s.partitions))).CorrelationPartition(a.text("key")), &engine.CorrelateMessage{
 			Name:           a.subject,
 			CorrelationKey: a.text("key"),
 			Variables:      a.input,

@@ -116,7 +116,7 @@ func throwSignal(tx *Tx, n *Node) *Failure {
 		return f
 	}
 	m := &signalMessage{Name: name, Tenant: n.Model.Definition.TenantID, Variables: own}
-	for p := int32(1); p <= tx.engine.opts.Partitions; p++ {
+	for p := int32(1); p <= tx.Routing().Partitions; p++ {
 		tx.Send(p, m)
 	}
 	return nil

@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"cmp"
+
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -101,6 +103,11 @@ func (tx *Tx) Reply(request uint64, value any, rejection *Rejection) {
 
 // Options returns the configuration of the engine. The caller must not change it.
 func (tx *Tx) Options() *Options { return &tx.engine.opts }
+
+// Routing returns this partition's copy of the cluster's routing.
+func (tx *Tx) Routing() state.Routing {
+	return cmp.Or(tx.meta.Routing, state.NewRouting(1, tx.engine.opts.Partitions))
+}
 
 // LastKey returns the most recently generated key.
 func (tx *Tx) LastKey() int64 { return Key(tx.engine.opts.Partition, tx.meta.LastKey) }

@@ -2,13 +2,27 @@ groups:
   - name: tutti
     rules:
       - alert: TuttiIsDown
-        expr: up{job="tutti"} == 0
+        expr: up{job="tutti"} == 0 or absent(up{job="tutti"})
         for: 1m
         annotations: {summary: "{{ $labels.instance }} is unreachable."}
       - alert: TuttiPartitionHasStopped
         expr: zeebe_health == 0
         for: 1m
         annotations: {summary: "Partition {{ $labels.partition }} has stopped. The log says why; restart once the cause is fixed."}
+      - alert: TuttiDatabaseIsUnavailable
+        expr: tutti_database_up == 0
+        for: 1m
+        annotations: {summary: "{{ $labels.instance }} cannot write to PostgreSQL. Its readiness probe says why."}
+      - alert: TuttiPartitionHasNoLeader
+        expr: tutti_partitions_without_leader > 0
+        for: 1m
+        annotations: {summary: "{{ $labels.instance }} reaches no leader for {{ $value }} partitions."}
+      - alert: TuttiDatabaseLostCommands
+        expr: increase(tutti_database_lost_batches_total[1h]) > 0
+        annotations: {summary: "A database failover has lost acknowledged commands. The log names the positions."}
+      - alert: TuttiDatabaseHasOldTransaction
+        expr: tutti_database_oldest_transaction_seconds > 3600
+        annotations: {summary: "A transaction has blocked vacuum for {{ $value | humanizeDuration }}."}
       - alert: TuttiDiskIsNearlyFull
         expr: tutti_data_disk_free_bytes < 2e9
         for: 5m

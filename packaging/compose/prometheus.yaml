@@ -4,8 +4,9 @@ rule_files: [alerts.yaml]
 scrape_configs:
   - job_name: tutti
     metrics_path: /actuator/prometheus
-    static_configs:
-      # Metrics are per node: list every node.
-      - targets: ["tutti:9600"]
-        # Dashboards for Camunda 8 select by these labels.
-        labels: {namespace: tutti, pod: tutti-0}
+    # Metrics are per node, and the service's name resolves to all nodes.
+    dns_sd_configs: [{names: [tutti], type: A, port: 9600, refresh_interval: 10s}]
+    # Dashboards for Camunda 8 select by these labels.
+    relabel_configs:
+      - {target_label: namespace, replacement: tutti}
+      - {target_label: pod, source_labels: [__address__]}

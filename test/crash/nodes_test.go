@@ -14,13 +14,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/postgres/pgtest"
 	"github.com/tutti-io/tutti/test/crash/faultnet"
 )
 
 // testCluster is a cluster of server processes.
 type testCluster struct {
 	binary     string
-	dirs       []string
+	database   string
 	listen     []string // peer listen addresses
 	addresses  []string // peer addresses behind the fault proxy
 	network    *faultnet.Network
@@ -33,6 +34,7 @@ type testCluster struct {
 
 func newTestCluster(t *testing.T, binary string, nodes, partitions int) *testCluster {
 	f := &testCluster{binary: binary, partitions: partitions, nodes: make([]*server, nodes), network: faultnet.New()}
+	f.database = pgtest.URL(t)
 	t.Cleanup(f.network.Close)
 	for i := range nodes {
 		listen := freePort(t)
@@ -40,7 +42,7 @@ func newTestCluster(t *testing.T, binary string, nodes, partitions int) *testClu
 		if err != nil {
 			t.Fatal(err)
 		}
-		f.dirs, f.listen, f.addresses = append(f.dirs, t.TempDir()), append(f.listen, listen), append(f.addresses, address)
+		f.listen, f.addresses = append(f.listen, listen), append(f.addresses, address)
 	}
 	t.Cleanup(func() {
 		for _, s := range f.nodes {
@@ -63,10 +65,11 @@ func (f *testCluster) startMissing(t *testing.T) {
 			continue
 		}
 		s := newServer(freePort(t))
-		s.cmd = exec.Command(f.binary, "serve", "--data", f.dirs[i], "--listen", strings.TrimPrefix(s.url, "http://"),
+		s.cmd = exec.Command(f.binary, "serve", "--data", t.TempDir(), "--listen", strings.TrimPrefix(s.url, "http://"),
 			"--management", "off", "--grpc", "off",
-			"--partitions", fmt.Sprint(f.partitions), "--peers", strings.Join(f.addresses, ","), "--node", fmt.Sprint(i),
-			"--node-listen", f.listen[i])
+			"--partitions", fmt.Sprint(f.partitions), "--database", f.database,
+			"--peer-listen", f.listen[i], "--peer-advertise", f.addresses[i])
+		s.cmd.Env = append(s.cmd.Environ(), "TUTTI_CLUSTER_SNAPSHOT_BYTES=50000")
 		s.startProcess(t)
 		_ = f.network.RegisterProcess(fmt.Sprint(i), s.cmd.Process.Pid) // without it, only incoming connections are cut
 		f.mu.Lock()
@@ -205,7 +208,7 @@ func runFaultCampaign(t *testing.T, faults []fault) {
 	}
 	t.Logf("seed %d", *seed)
 	random := rand.New(rand.NewPCG(*seed, 3))
-	f := newTestCluster(t, buildServer(t), 3, 3)
+	f := newTestCluster(t, buildServer(t), 3, 4)
 	l, front := newLedger(), f.loadBalancer()
 	var orders atomic.Int64
 	deployAll(t, front)

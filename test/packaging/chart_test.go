@@ -3,7 +3,7 @@ package packaging
 import (
 	"bytes"
 	"crypto/sha256"
-	"encoding/base64"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -68,26 +68,18 @@ func helmFunctions(all *template.Template) template.FuncMap {
 		"nindent": func(n int, s string) string {
 			return "\n" + strings.Repeat(" ", n) + strings.ReplaceAll(s, "\n", "\n"+strings.Repeat(" ", n))
 		},
-		"quote":        func(v any) string { return fmt.Sprintf("%q", fmt.Sprint(v)) },
-		"contains":     func(part, s string) bool { return strings.Contains(s, part) },
-		"replace":      func(old, to, s string) string { return strings.ReplaceAll(s, old, to) },
-		"int":          func(v any) int { return int(reflect.ValueOf(v).Int()) },
-		"list":         func(v ...any) []any { return v },
-		"b64enc":       func(s string) string { return base64.StdEncoding.EncodeToString([]byte(s)) },
-		"sha256sum":    func(s string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(s))) },
-		"randAlphaNum": func(n int) string { return strings.Repeat("r", n) },
-		"lookup":       func(...string) yamlMap { return nil },
+		"quote":     func(v any) string { return fmt.Sprintf("%q", fmt.Sprint(v)) },
+		"contains":  func(part, s string) bool { return strings.Contains(s, part) },
+		"replace":   func(old, to, s string) string { return strings.ReplaceAll(s, old, to) },
+		"int":       func(v any) int { return int(reflect.ValueOf(v).Int()) },
+		"list":      func(v ...any) []any { return v },
+		"sha256sum": func(s string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(s))) },
+		"fail":      func(message string) (string, error) { return "", errors.New(message) },
 		"default": func(otherwise, v any) any {
 			if v == nil || reflect.ValueOf(v).IsZero() {
 				return otherwise
 			}
 			return v
-		},
-		"until": func(n int) (all []int) {
-			for i := range n {
-				all = append(all, i)
-			}
-			return all
 		},
 	}
 }
@@ -134,23 +126,22 @@ func loadChartConfig(t *testing.T, objects map[string]yamlMap) config.Config {
 		0o600); err != nil {
 		t.Fatal(err)
 	}
-	secret := filepath.Join(t.TempDir(), "secret")
-	if err := os.WriteFile(secret, bytes.Repeat([]byte("s"), 64), 0o600); err != nil {
-		t.Fatal(err)
+	workload := objects["StatefulSet orders-tutti"]
+	if workload == nil {
+		workload = objects["Deployment orders-tutti"]
 	}
 	var environ []string
-	for _, v := range valueAt(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0,
-		"env").([]any) {
+	for _, v := range valueAt(t, workload, "spec", "template", "spec", "containers", 0, "env").([]any) {
 		name, value := valueAt(t, v, "name").(string), fmt.Sprint(valueAt(t, v, "value"))
 		switch name {
-		case "POD_NAME":
+		case "POD_IP":
 			continue
 		case "TUTTI_CONFIG":
 			value = file
-		case "TUTTI_CLUSTER_SECRET_FILE":
-			value = secret
+		case "TUTTI_DATABASE":
+			value = fmt.Sprint("postgres://", valueAt(t, v, "valueFrom", "secretKeyRef", "name"))
 		}
-		environ = append(environ, name+"="+strings.ReplaceAll(value, "$(POD_NAME)", "orders-tutti-1"))
+		environ = append(environ, name+"="+strings.ReplaceAll(value, "$(POD_IP)", "10.0.0.7"))
 	}
 	c, warnings, err := config.Load(config.Sources{Environ: environ})
 	if err != nil || len(warnings) > 0 {
@@ -161,7 +152,7 @@ func loadChartConfig(t *testing.T, objects map[string]yamlMap) config.Config {
 
 func TestChartSingleNode(t *testing.T) {
 	objects := render(t, func(yamlMap) {})
-	if c := loadChartConfig(t, objects); len(c.Peers) > 0 || c.Partitions != 3 || c.Listen != ":8080" {
+	if c := loadChartConfig(t, objects); c.Database != "" || c.Listen != ":8080" {
 		t.Errorf("the server would start with %+v", c)
 	}
 	if len(objects) != 4 {
@@ -196,23 +187,21 @@ func TestChartThreeNodes(t *testing.T) {
 		values["prometheusServiceMonitor"].(yamlMap)["enabled"] = true
 		o := values["orchestration"].(yamlMap)
 		o["clusterSize"], o["podLabels"] = 3, yamlMap{"team": "orders"}
+		o["database"].(yamlMap)["existingSecret"] = "orders-db"
 		o["security"] = yamlMap{"authorizations": yamlMap{"enabled": false}}
 		o["configuration"] = yamlMap{"tutti": yamlMap{"history": yamlMap{"retention": "30d"}}}
 		o["env"] = []any{yamlMap{"name": "TUTTI_ADMIN", "value": "ada:lovelace"}}
 	})
 	c := loadChartConfig(t, objects)
-	if len(c.Peers) != 3 || !strings.HasPrefix(c.Peers[1], c.Node+":") || len(c.ClusterSecret) == 0 ||
+	if c.Database != "postgres://orders-db" || c.PeerListen != "[10.0.0.7]:26502" ||
 		!c.DisableAuthorizations || c.HistoryRetention == 0 {
 		t.Errorf("the server would start with %+v", c)
 	}
-	set := objects["StatefulSet orders-tutti"]
-	service := valueAt(t, set, "spec", "serviceName").(string)
-	if nodes := objects["Service "+service]; nodes == nil ||
-		valueAt(t, nodes, "spec", "publishNotReadyAddresses") != true || !strings.Contains(c.Peers[0], service+".work.svc") {
-		t.Errorf("the nodes %v do not find each other by %v", c.Peers, nodes)
+	set := objects["Deployment orders-tutti"]
+	if valueAt(t, set, "spec", "template", "spec", "volumes", 2, "emptyDir") == nil {
+		t.Error("the cache is not a temporary volume")
 	}
-	for _, name := range []string{"Secret orders-tutti-nodes", "PodDisruptionBudget orders-tutti",
-		"ServiceMonitor orders-tutti"} {
+	for _, name := range []string{"PodDisruptionBudget orders-tutti", "ServiceMonitor orders-tutti"} {
 		if objects[name] == nil {
 			t.Errorf("there is no %s", name)
 		}
@@ -224,14 +213,15 @@ func TestChartThreeNodes(t *testing.T) {
 
 func TestComposeAndSystemdSettingsAreValid(t *testing.T) {
 	packaging := filepath.Join("..", "..", "packaging")
-	compose, err := os.ReadFile(filepath.Join(packaging, "compose", "compose.yaml"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	var environ []string
-	for name, value := range valueAt(t, parseYAML(t, "compose.yaml", compose)[0], "services", "tutti",
-		"environment").(yamlMap) {
-		environ = append(environ, fmt.Sprintf("%s=%v", name, value))
+	for _, file := range []string{"compose.yaml", "compose.cluster.yaml"} {
+		compose, err := os.ReadFile(filepath.Join(packaging, "compose", file))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for name, value := range valueAt(t, parseYAML(t, file, compose)[0], "services", "tutti", "environment").(yamlMap) {
+			environ = append(environ, fmt.Sprintf("%s=%v", name, value))
+		}
 	}
 	service, err := os.ReadFile(filepath.Join(packaging, "tutti.service"))
 	if err != nil {

@@ -4,20 +4,20 @@ import { readApiError } from './client'
 import { can, serverInfo } from './server-info'
 import { fetchFromServer } from './session'
 
-// NodeStatus is the replication status of a node, which the topology API does not include.
+// NodeStatus is the status of a node that the topology API does not include.
 export interface NodeStatus {
   nodeId: number
   address: string // address for traffic between nodes
-  here: boolean // whether this node served the request
-  silent: boolean
-  behind: number // replication lag in log entries
+  version: string
+  isLocal: boolean // whether this node served the request
+  state: 'ACTIVE' | 'DRAINING' | 'UNREACHABLE'
   partitions: number[] // partitions that the node leads
 }
 
 // route is the console's endpoint for cluster nodes.
 const route = '/console/nodes'
 
-export const canTransferLeadership = () => serverInfo.hasConsoleRoutes && can('pinClock')
+const canTransferLeadership = () => serverInfo.hasConsoleRoutes && can('pinClock')
 
 // useNodes polls the node status, because an unreachable node causes no live update.
 export function useNodes(): NodeStatus[] {

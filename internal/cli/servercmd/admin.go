@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,6 +14,8 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/config"
+	"github.com/tutti-io/tutti/internal/gateway/rest"
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // setupKeyFile is the file in the data directory that holds the key for creating the first administrator.
@@ -52,6 +55,22 @@ func (s *server) bootstrapIdentity() error {
 		return nil
 	}
 	return s.issueSetupKey()
+}
+
+// bootstrapWithRetry calls bootstrapIdentity, again and again while the database or a partition is unavailable.
+func (s *server) bootstrapWithRetry(ctx context.Context) error {
+	for {
+		s.setupMu.Lock()
+		err := s.bootstrapIdentity()
+		s.setupMu.Unlock()
+		if err == nil || s.database == nil || rest.StatusOf(err) < http.StatusServiceUnavailable {
+			return err
+		}
+		s.joinErr.Store(&err)
+		if !service.Sleep(ctx, time.Second) {
+			return errors.Join(err, ctx.Err())
+		}
+	}
 }
 
 // issueSetupKey requires a random key for creating the first administrator, so that the first visitor cannot claim the

@@ -40,7 +40,7 @@ func (s *server) openBackupStore(build management.Build) error {
 		Spare:        func() uint64 { return disk.Spare(dir) },
 		Retention:    s.cfg.BackupRetention,
 		Version:      build.Version,
-		Partitions:   int32(s.cfg.Partitions),
+		Partitions:   int32(max(1, s.cfg.Partitions)),
 		Logger:       slog.Default(),
 	})
 	return err

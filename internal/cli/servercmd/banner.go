@@ -28,7 +28,10 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	if s.managementListener != nil {
 		log = log.With("management", management.URL(s.managementListener.Addr()))
 	}
-	log.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cfg.Partitions, "took",
+	if s.database != nil {
+		log = log.With("database", s.database.String())
+	}
+	log.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cluster.PartitionCount(), "took",
 		elapsed.Round(time.Millisecond))
 	if exposed && !s.authEnabled {
 		slog.Warn("Authentication is off and the API is reachable from other machines. "+
@@ -54,6 +57,9 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 		{"API", api + "/v2"},
 		{"OpenAPI spec", api + "/v2/openapi.json"},
 		{"docs", api + strings.TrimSuffix(docsite.Path, "/")},
+	}
+	if s.database != nil {
+		rows[1][1] = "PostgreSQL at " + s.database.String() + ", cached in " + s.cfg.Data
 	}
 	if s.connectors != nil {
 		rows = append(rows, [2]string{"webhooks", api + connector.Path})

@@ -25,5 +25,5 @@ func AddTo(root *cobra.Command, build management.Build) {
 		root.Flags().AddFlag(&rootFlag)
 	})
 	root.AddCommand(serve, demoCommand(build), benchCommand(), backupCommand(), restoreCommand(), verifyDataCommand(),
-		clusterCommand(), healthCommand(), apiCoverageCommand())
+		clusterCommand(), databaseCommand(), healthCommand(), apiCoverageCommand())
 }

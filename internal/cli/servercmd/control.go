@@ -7,27 +7,19 @@ import (
 )
 
 // clusterControl implements management.Control.
-type clusterControl struct {
-	*tutti.Cluster
-	isReplicated bool
-}
+type clusterControl struct{ *tutti.Cluster }
 
 func (s *server) control() (management.Control, error) {
 	state, c := s.lifecycle.get()
 	if state != serving {
 		return nil, errNotServing
 	}
-	return clusterControl{c, len(s.cfg.Peers) > 0}, nil
+	return clusterControl{c}, nil
 }
 
 func (c clusterControl) Purge(dryRun bool) (int64, error) { return c.Maintenance().Purge(dryRun) }
 
-// SetExportingStatus does nothing in a multi-node cluster, which has neither exporters nor a shared status, so that
-// backup scripts for the management port work there too.
 func (c clusterControl) SetExportingStatus(status string) error {
-	if c.isReplicated {
-		return nil
-	}
 	return c.Maintenance().SetExportingStatus(status)
 }
 
@@ -42,6 +34,9 @@ func (s *server) LastChange() management.Change {
 
 // onDataReplaced repeats, after a purge or restore, what the server does with its data at startup.
 func (s *server) onDataReplaced() error {
+	if state, _ := s.lifecycle.get(); state != serving { // a node can rejoin while it starts or stops
+		return nil
+	}
 	if s.connectors != nil {
 		s.connectors.ClearCaches()
 	}

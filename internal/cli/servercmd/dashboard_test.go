@@ -1,3 +1,5 @@
+//go:build integration
+
 package servercmd
 
 import (
@@ -10,11 +12,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"go.yaml.in/yaml/v3"
 	"google.golang.org/grpc/credentials/insecure"
 
 	"github.com/tutti-io/tutti/internal/config"
+	"github.com/tutti-io/tutti/internal/postgres/pgtest"
 )
 
 // dashboardQueries returns the PromQL expressions of the Grafana dashboard and the alert rules.
@@ -108,9 +112,9 @@ func checkMetricsDocumented(t *testing.T, lines []string) {
 }
 
 func TestDashboardQueriesMatchExportedMetrics(t *testing.T) {
-	at := freeAddress(t)
 	s, _ := startTestServer(t, func(c *config.Config) {
-		c.GRPC, c.Data, c.Peers, c.Node, c.BackupDir = "auto:0", t.TempDir(), []string{at}, at, t.TempDir()
+		c.GRPC, c.Data, c.BackupDir = "auto:0", t.TempDir(), t.TempDir()
+		c.Database, c.Partitions, c.Lease = pgtest.URL(t), 1, time.Minute
 	})
 	grpcPartitionCount(t, s.grpcListener.Addr(), insecure.NewCredentials())
 	if out, err := run(t, t.Context(), "demo", "--pace", "0s", "--address", s.url()); err != nil {

@@ -37,12 +37,14 @@ func (p *lifecycle) get() (serverState, *tutti.Cluster) {
 // health returns the report for health probes. A starting or stopping server is live but not ready.
 func (s *server) health() management.Report {
 	state, cluster := s.lifecycle.get()
-	if state != serving {
-		return management.Report{Started: state == stopping, Live: true}
+	health := tutti.Health{Live: true}
+	if state == serving {
+		health = cluster.Health()
+	} else if err := s.joinErr.Load(); err != nil && state == starting {
+		health.Components = map[string]string{"database": (*err).Error()}
 	}
-	health := cluster.Health()
 	report := management.Report{
-		Started:    true,
+		Started:    state != starting,
 		Ready:      health.Ready,
 		Live:       health.Live,
 		Components: map[string]management.Component{},

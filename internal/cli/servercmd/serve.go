@@ -13,13 +13,13 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/tutti-io/tutti"
 	"github.com/tutti-io/tutti/internal/cli/browser"
-	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/connector"
 	"github.com/tutti-io/tutti/internal/exporter"
@@ -27,6 +27,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/grpc"
 	"github.com/tutti-io/tutti/internal/gateway/management"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
+	"github.com/tutti-io/tutti/internal/postgres"
 	"github.com/tutti-io/tutti/internal/storage/backup"
 	"github.com/tutti-io/tutti/internal/stream"
 	"github.com/tutti-io/tutti/objectstore"
@@ -37,7 +38,7 @@ func serveCommand(build management.Build) *cobra.Command {
 		Use:   "serve",
 		Short: "Start a server",
 		Long: `Start a server with the REST API on --listen, the gRPC API on --grpc, and health checks and
-metrics on --management. With --peers, the server is a node of a multi-node cluster.
+metrics on --management. With --database, the server is a node of a cluster on PostgreSQL.
 
 Flags override environment variables (such as TUTTI_DATA), which override the YAML file
 (--config, TUTTI_CONFIG or ./` + config.DefaultFile + `).
@@ -45,7 +46,8 @@ Camunda 8 setting names are also accepted.
 
 SIGINT or SIGTERM starts a graceful shutdown. A second signal exits immediately.`,
 		Example: `  tutti serve --data /var/lib/tutti
-  tutti serve --data memory --listen 127.0.0.1:9090`,
+  tutti serve --data memory --listen 127.0.0.1:9090
+  tutti serve --database postgres://tutti@db/tutti --data /var/cache/tutti`,
 		Args: cobra.NoArgs,
 	}
 	c.Flags().SortFlags = false
@@ -94,39 +96,29 @@ func serve(
 	ctx context.Context, out io.Writer, build management.Build, cfg config.Config, level *slog.LevelVar,
 	startedAt time.Time, browse bool,
 ) error {
-	for {
-		s, err := startServer(ctx, build, cfg, level)
-		if errors.Is(err, cluster.ErrStartupCanceled) {
-			slog.Info("Stopped before it was ready.", "reason", err)
-			return nil
-		}
-		if err != nil {
-			return err
-		}
-		s.printBanner(out, time.Since(startedAt))
-		notifySystemd("READY=1")
-		if browse {
-			if err := browser.Open(s.url()); err != nil {
-				slog.Warn("Opening the console failed.", "error", err)
-			}
-			browse = false
-		}
-		var failure error
-		select {
-		case <-ctx.Done():
-		case failure = <-s.failed:
-			slog.Error("The server stopped listening.", "error", failure)
-		case <-s.cluster.ReopenRequired():
-			slog.Warn("Restarting this node from a snapshot of its peers' data.")
-			if err := s.stop(); err != nil {
-				return err
-			}
-			startedAt = time.Now()
-			continue
-		}
-		notifySystemd("STOPPING=1") // not sent on reopen, because systemd then expects the process to exit
-		return errors.Join(failure, s.stop())
+	s, err := startServer(ctx, build, cfg, level)
+	if errors.Is(err, context.Canceled) {
+		slog.Info("Stopped before it was ready.", "reason", err)
+		return nil
 	}
+	if err != nil {
+		return err
+	}
+	s.printBanner(out, time.Since(startedAt))
+	notifySystemd("READY=1")
+	if browse {
+		if err := browser.Open(s.url()); err != nil {
+			slog.Warn("Opening the console failed.", "error", err)
+		}
+	}
+	var failure error
+	select {
+	case <-ctx.Done():
+	case failure = <-s.failed:
+		slog.Error("The server stopped listening.", "error", failure)
+	}
+	notifySystemd("STOPPING=1")
+	return errors.Join(failure, s.stop())
 }
 
 // server is a running cluster with its REST, gRPC and management listeners.
@@ -148,6 +140,9 @@ type server struct {
 	failed             chan error
 	lifecycle          lifecycle
 	authEnabled        bool
+
+	database *postgres.DB          // nil for a single node
+	joinErr  atomic.Pointer[error] // why a starting node cannot join its cluster
 
 	setupMu   sync.Mutex // guards the next three fields once the server is serving
 	setupKey  string     // of a server in memory
@@ -217,7 +212,7 @@ func startServer(
 	o.Protected = s.authEnabled
 	o.Secrets, o.JobOnlySecrets = secrets.revealable, secrets.jobOnly
 	o.Backups, o.OnDataReplaced = s.backups, s.onDataReplaced
-	if o.Replication, err = s.peerOptions(ctx); err != nil {
+	if o.Database, err = s.openDatabase(ctx, registry); err != nil {
 		return nil, err
 	}
 	if s.exporters, err = exporter.Open(ctx, cfg.Exporters, slog.Default()); err != nil {
@@ -230,7 +225,7 @@ func startServer(
 		return nil, err
 	}
 	s.cluster = cluster
-	if err := s.bootstrapIdentity(); err != nil {
+	if err := s.bootstrapWithRetry(ctx); err != nil {
 		return nil, err
 	}
 	cluster.RegisterMetrics(registry)
@@ -387,6 +382,7 @@ func (s *server) stop() error {
 		_ = s.api.Close()
 	}
 	<-calls
+	s.closeDatabase()
 	s.stopTraces(ctx)
 	exporter.Close(s.exporters)
 	if s.management != nil {
@@ -401,6 +397,10 @@ func (s *server) stop() error {
 
 // abortStart releases the listeners and background services after a failed start.
 func (s *server) abortStart() {
+	if s.cluster != nil {
+		_ = s.cluster.Close(context.Background()) // the cause of the abort takes precedence
+	}
+	s.closeDatabase()
 	s.stopTraces(context.Background())
 	exporter.Close(s.exporters)
 	if s.backups != nil {

@@ -5,12 +5,14 @@ package maintenance
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"sync"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/cluster/database"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/backup"
@@ -21,7 +23,7 @@ import (
 type Options struct {
 	Dir        string // locked data directory; empty for a cluster in memory
 	Partitions int32
-	Replicated bool               // a multi-node cluster refuses all changes
+	Database   Database           // nil for a single node; otherwise Dir, SetRecovering and Reopen are not used
 	Backups    *backup.Repository // nil without a backup directory
 	Logger     *slog.Logger
 
@@ -29,6 +31,14 @@ type Options struct {
 	SetRecovering func(bool)
 	// Reopen closes the stores, calls replace with their highest key counter and, if that succeeds, opens them again.
 	Reopen func(replace func(keyFloor int64) error) error
+}
+
+// Database holds the operational state and the data of a cluster whose nodes share a database.
+type Database interface {
+	// Control returns the operational state.
+	Control() datadir.Control
+	// Administer calls change and returns when this node has applied the result.
+	Administer(ctx context.Context, change func(database.Admin) error) error
 }
 
 // Controller executes changes. It is safe for concurrent use.
@@ -47,15 +57,12 @@ func New(o Options) *Controller { return &Controller{opts: o, background: servic
 
 // Load reads the control file and finishes a purge or restore that is pending. The stores must be closed.
 func (c *Controller) Load() (err error) {
-	if c.opts.Dir == "" {
+	if c.opts.Dir == "" || c.opts.Database != nil {
 		return nil
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.control, err = datadir.FinishReplacement(c.opts.Dir); err == nil && c.control.Recovering && c.opts.Replicated {
-		return errors.New("the data directory is in the mode RECOVERING, which a multi-node cluster does not support: " +
-			"start without --peers and change the mode to PROCESSING")
-	}
+	c.control, err = datadir.FinishReplacement(c.opts.Dir)
 	return err
 }
 
@@ -69,6 +76,9 @@ func (c *Controller) Close() {
 
 // State returns the current operational state.
 func (c *Controller) State() datadir.Control {
+	if c.opts.Database != nil {
+		return c.opts.Database.Control()
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.control
@@ -78,11 +88,16 @@ func (c *Controller) State() datadir.Control {
 func (c *Controller) Backups() *backup.Repository { return c.opts.Backups }
 
 // update modifies the operational state durably.
-func (c *Controller) update(modify func(*datadir.Control)) error {
+func (c *Controller) update(modify func(*datadir.Control) error) error {
+	if c.opts.Database != nil {
+		return c.administer(func(ctx context.Context, a database.Admin) error { return a.UpdateControl(ctx, modify) })
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	next := c.control
-	modify(&next)
+	if err := modify(&next); err != nil {
+		return err
+	}
 	if c.opts.Dir != "" {
 		if err := datadir.WriteControl(c.opts.Dir, next); err != nil {
 			return fmt.Errorf("cannot write to the data directory: %w", err)
@@ -90,6 +105,13 @@ func (c *Controller) update(modify func(*datadir.Control)) error {
 	}
 	c.control = next
 	return nil
+}
+
+// administer makes a short change in the database.
+func (c *Controller) administer(change func(context.Context, database.Admin) error) error {
+	ctx, cancel := context.WithTimeout(c.background.Context(), time.Minute)
+	defer cancel()
+	return c.opts.Database.Administer(ctx, func(a database.Admin) error { return change(ctx, a) })
 }
 
 // beginChange locks changeMu, unless it returns an error.
@@ -109,14 +131,28 @@ var errStopping = engine.Reject(engine.Unavailable, "The server is stopping. Not
 
 // commitChange stores a change together with its effect.
 func (c *Controller) commitChange(change datadir.Change, modify func(*datadir.Control)) error {
-	change.CompletedAt = time.Now().UTC()
-	return c.update(func(s *datadir.Control) {
-		s.LastChange = change
-		if c.restore != nil && c.restore.HasFailed {
-			c.restore = nil
+	if err := c.update(completing(change, modify)); err != nil {
+		return err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.restore != nil && c.restore.HasFailed {
+		c.restore = nil
+	}
+	return nil
+}
+
+// completing returns the update that records change as completed, unless another node has made a change since it began.
+func completing(change datadir.Change, modify func(*datadir.Control)) func(*datadir.Control) error {
+	return func(s *datadir.Control) error {
+		if s.LastChange.ID >= change.ID {
+			return engine.Reject(engine.InvalidState, "Another node has just changed the cluster. Check its state and retry.")
 		}
+		change.CompletedAt = time.Now().UTC()
+		s.LastChange = change
 		modify(s)
-	})
+		return nil
+	}
 }
 
 // replaceData reopens the node on purged or restored data, in the mode PROCESSING. If the change cannot be committed,
@@ -137,10 +173,6 @@ func (c *Controller) replaceData(change datadir.Change, first datadir.Step) erro
 
 // Purge deletes all data and returns the id of the completed change.
 func (c *Controller) Purge(dryRun bool) (changeID int64, err error) {
-	if c.opts.Replicated {
-		return 0, engine.Reject(engine.InvalidArgument,
-			"A multi-node cluster cannot be purged. Stop all nodes and empty their data directories.")
-	}
 	change, err := c.beginChange()
 	if err != nil {
 		return 0, err
@@ -150,16 +182,16 @@ func (c *Controller) Purge(dryRun bool) (changeID int64, err error) {
 		return change.ID, nil
 	}
 	c.opts.Logger.Info("Purging all data.", "change", change.ID)
+	if c.opts.Database != nil {
+		reset := completing(change, func(s *datadir.Control) { s.Recovering, s.Exporting = false, "" })
+		return change.ID, c.administer(func(ctx context.Context, a database.Admin) error { return a.Purge(ctx, reset) })
+	}
 	return change.ID, c.replaceData(change, datadir.DeleteStores)
 }
 
 // SetMode enters or leaves the mode RECOVERING and returns the id of the completed change. If the node already has the
 // mode, it returns the id of the last change and false.
 func (c *Controller) SetMode(recovering, dryRun bool) (changeID int64, changed bool, err error) {
-	if c.opts.Replicated && recovering {
-		return 0, false, engine.Reject(engine.InvalidArgument, "A multi-node cluster does not support the mode "+
-			"RECOVERING. To restore a backup, stop all nodes and run tutti restore.")
-	}
 	change, err := c.beginChange()
 	if err != nil {
 		return 0, false, err
@@ -172,7 +204,9 @@ func (c *Controller) SetMode(recovering, dryRun bool) (changeID int64, changed b
 		if err := c.commitChange(change, func(s *datadir.Control) { s.Recovering = recovering }); err != nil {
 			return 0, false, err
 		}
-		c.opts.SetRecovering(recovering)
+		if c.opts.Database == nil {
+			c.opts.SetRecovering(recovering)
+		}
 	}
 	return change.ID, true, nil
 }
@@ -185,9 +219,8 @@ func (c *Controller) ExportingStatus() string { return cmp.Or(c.State().Exportin
 
 // SetExportingStatus stores the status of exporters. The read model is not an exporter and stays current.
 func (c *Controller) SetExportingStatus(status string) error {
-	if c.opts.Replicated && status != Exporting {
-		return engine.Reject(engine.Unavailable,
-			"A multi-node cluster cannot pause exporting. Skip this step: its backups are consistent without it.")
-	}
-	return c.update(func(s *datadir.Control) { s.Exporting = status })
+	return c.update(func(s *datadir.Control) error {
+		s.Exporting = status
+		return nil
+	})
 }

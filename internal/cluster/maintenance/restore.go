@@ -40,7 +40,7 @@ func (c *Controller) RestoreStatus() *RestoreStatus {
 // BeginRestore starts to replace the data with a backup in the background. The node must be in the mode RECOVERING. If
 // the backup fails verification, the node keeps its data and that mode.
 func (c *Controller) BeginRestore(selection Selection, dryRun bool) (s RestoreStatus, err error) {
-	if c.opts.Replicated {
+	if c.opts.Database != nil {
 		return s, engine.Reject(engine.InvalidArgument,
 			"A multi-node cluster cannot be restored while it runs. Stop all nodes and run tutti restore.")
 	}

@@ -1,6 +1,8 @@
 package partition
 
 import (
+	"slices"
+
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
@@ -31,21 +33,20 @@ type response struct {
 
 // commitLoop waits for each batch to become durable, in order, and then publishes its effects and responses.
 func (p *Partition) commitLoop() {
-	var commitErr error
 	for c := range p.commits {
 		var leadershipErr error // set if a read-only batch may have seen stale state
 		switch {
-		case commitErr != nil:
+		case p.commitErr != nil:
 		case c.journal != nil:
-			if commitErr = p.publish(c); commitErr != nil {
-				p.fail(commitErr)
+			if p.commitErr = p.publish(c); p.commitErr != nil {
+				p.fail(p.commitErr)
 				break
 			}
 			for _, r := range c.permits {
 				r.request.committed = true
 			}
-		case p.opts.ConfirmLeadership != nil && len(c.responses) > 0:
-			leadershipErr = p.opts.ConfirmLeadership()
+		case p.opts.Takeover != nil && slices.ContainsFunc(c.responses, needsConfirmation):
+			leadershipErr = p.confirmLeadership()
 		}
 		p.rounds.unsynced.Add(-1)
 		select {
@@ -57,10 +58,10 @@ func (p *Partition) commitLoop() {
 		}
 		for _, a := range c.responses {
 			switch {
-			case commitErr != nil && a.request.committed: // the command committed earlier; only its response is lost
-				a.request.reply(nil, unknownOutcome(p.Err()))
-			case commitErr != nil:
-				a.request.reply(nil, p.batchError(commitErr))
+			case a.request.committed && (p.commitErr != nil || leadershipErr != nil): // only the response is lost
+				a.request.reply(nil, UnknownOutcome(ErrStopped))
+			case p.commitErr != nil:
+				a.request.reply(nil, p.batchError(p.commitErr))
 			case leadershipErr != nil:
 				a.request.reply(nil, leadershipErr)
 			default:

@@ -1,73 +1,48 @@
 package partition
 
 import (
+	"context"
 	"errors"
 	"log/slog"
 	"os"
-	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/deployment"
-	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// fakeLog is a replicated log that commits every proposal unless it is stalled.
+// fakeLog accepts all rows until it is fenced.
 type fakeLog struct {
-	mu      sync.Mutex
-	journal *journal.Journal
-	index   uint64
-	stalled bool
-	waiting chan struct{} // receives one value per stalled proposal
+	journal.Log
+	isFenced atomic.Bool
 }
 
-func (m *fakeLog) Propose(proposal []byte) error {
-	go m.commit(proposal)
-	return nil
-}
-
-func (m *fakeLog) commit(proposal []byte) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.stalled {
-		m.waiting <- struct{}{}
-		return
+func (l *fakeLog) Append(context.Context, []journal.Row) ([]int32, error) {
+	if l.isFenced.Load() {
+		return []int32{1}, nil
 	}
-	m.apply(proposal)
-}
-
-func (m *fakeLog) apply(proposal []byte) {
-	m.index++
-	_ = m.journal.Commit([]journal.Committed{{Index: m.index, Term: 1, Data: proposal}},
-		func(*journal.Proposal, []record.Record) error { return nil })
+	return nil, nil
 }
 
 // The leader is fenced while a caller awaits the result of an instance whose creation is committed. ErrStopped would
 // make the cluster retry and create a duplicate.
 func TestFencedLeaderReportsUnknownOutcome(t *testing.T) {
-	j, err := journal.Open(journal.Options{Replicated: true})
+	j, err := journal.Open(journal.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer j.Close()
-	log := &fakeLog{journal: j, waiting: make(chan struct{}, 10)}
-	if err := j.EnableReplication(log, 1); err != nil {
-		t.Fatal(err)
-	}
-	owner := func(epoch int64, node uint64) {
-		p := journal.Proposal{Kind: journal.KindOwner, Partition: 1, Node: node, Epoch: epoch}
-		log.mu.Lock()
-		defer log.mu.Unlock()
-		log.apply(p.Encode())
-	}
-	owner(0, 1)
+	log := &fakeLog{}
+	appender := journal.NewAppender(log)
+	defer appender.Close()
+	j.AppendTo(appender, &journal.Row{Partition: 1})
 	p, err := Open(Options{
 		Number:     1,
 		Partitions: 1,
 		Journal:    j,
-		Epoch:      1,
 		Now:        func() int64 { return 1_000_000 },
 		Logger:     slog.New(slog.DiscardHandler),
 		Lag:        func() time.Duration { return 0 },
@@ -103,15 +78,11 @@ func TestFencedLeaderReportsUnknownOutcome(t *testing.T) {
 	if err != nil || len(jobs.(*engine.Activated).Jobs) != 1 {
 		t.Fatalf("there is no job: %v", err)
 	}
-	log.mu.Lock()
-	log.stalled = true
-	log.mu.Unlock()
+	log.isFenced.Store(true)
 	if err := p.Send(&engine.CompleteJob{Key: jobs.(*engine.Activated).Jobs[0].Key},
 		func(_ any, err error) { completed <- err }); err != nil {
 		t.Fatal(err)
 	}
-	<-log.waiting
-	owner(1, 2)
 	if err := <-completed; !errors.Is(err, ErrStopped) {
 		t.Errorf("completing the job: want ErrStopped, got %v", err)
 	}

@@ -16,7 +16,6 @@ import (
 // processLoop alternates between command batches and scheduling rounds until the partition stops.
 func (p *Partition) processLoop() {
 	defer close(p.commits)
-	defer p.writer.Close()
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
 	batch := make([]*request, 0, maxBatchCommands)
@@ -71,10 +70,7 @@ func (p *Partition) runBatch(e *batchRun) error {
 
 // tryBatch executes a batch once. After an engine panic it returns false, and the next attempt skips the cause.
 func (p *Partition) tryBatch(e *batchRun) (done bool, err error) {
-	kv, err := p.writer.Begin()
-	if err != nil {
-		return false, err
-	}
+	kv := p.opts.Journal.Begin()
 	var tx *engine.Tx
 	defer func() {
 		cause := recover()
@@ -85,10 +81,6 @@ func (p *Partition) tryBatch(e *batchRun) (done bool, err error) {
 		p.engine.ResetCaches()
 		p.cache.Reset()
 		if err = storeFailure(cause); err != nil {
-			return
-		}
-		if p.writer.IsFenced() { // the engine read the new leader's writes
-			err = journal.ErrFenced
 			return
 		}
 		p.opts.Logger.Error("the engine panicked; this is a bug in Tutti", "partition", p.opts.Number, "error", cause,
@@ -225,9 +217,6 @@ func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) er
 		c.permits[i] = permit{r.priority, r.size, r}
 	}
 	if out.Position != 0 {
-		if p.opts.EncodeMetadata != nil {
-			kv.SetPayload(p.opts.EncodeMetadata(out, e.isRound))
-		}
 		if err := kv.Apply(p.opts.Number, out.Position, tx.Now(), out.Records); err != nil {
 			return err
 		}
@@ -318,9 +307,12 @@ func (p *Partition) failPending() {
 			r.reply(nil, ErrStopped)
 		}
 	}
+	if p.isHandingOver.Load() { // HandOver responds after the last commit
+		return
+	}
 	for id, r := range p.waiting {
 		delete(p.waiting, id)
-		r.reply(nil, unknownOutcome(ErrStopped))
+		r.reply(nil, UnknownOutcome(ErrStopped))
 	}
 }
 
@@ -329,14 +321,14 @@ func (p *Partition) batchError(err error) error {
 	if errors.Is(err, journal.ErrFenced) {
 		return ErrStopped
 	}
-	return unknownOutcome(p.Err())
+	return UnknownOutcome(p.Err())
 }
 
-// unknownOutcome returns the error for a command that may have been executed. It uses DeadlineExceeded because clients
+// UnknownOutcome returns the error for a command that may have been executed. It uses DeadlineExceeded because clients
 // automatically retry backpressure errors.
-func unknownOutcome(cause error) error {
+func UnknownOutcome(cause error) error {
 	return &engine.Rejection{Code: engine.DeadlineExceeded, Message: fmt.Sprintf(
-		"The server stopped while the command was in progress (%v). "+
+		"The command was interrupted (%v). "+
 			"It may have been executed: check the result before sending it again.", cause)}
 }
 

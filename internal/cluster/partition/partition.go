@@ -52,9 +52,7 @@ type Options struct {
 	OnBatchSearches  func(keys []int64)                                  // optional; see Outcome.BatchSearches
 	OnIdentityChange func(*identity.Directory)                           // receives the new identity directory
 
-	Epoch             int64                                        // leader epoch; 0 on a single node
-	EncodeMetadata    func(out *engine.Outcome, round bool) []byte // encodes batch metadata for followers
-	ConfirmLeadership func() error                                 // verifies leadership; nil on a single node
+	Takeover *Takeover // nil without a database
 }
 
 // Priority determines a command's queue and its treatment under load.
@@ -92,7 +90,6 @@ type Partition struct {
 	opts       Options
 	engine     *engine.Engine
 	cache      *state.Cache
-	writer     *journal.Writer // owned by the processing loop
 	limiter    *limiter
 	queues     [numPriorities]chan *request
 	commits    chan *pendingCommit
@@ -111,12 +108,16 @@ type Partition struct {
 	deferred       []*request // expensive commands, executed one per batch
 
 	rounds   roundScheduler
-	progress StepProgress
+	progress stepProgress
 	position atomic.Int64
 	failed   atomic.Pointer[error]
 	stats    Stats
 
 	pauseRequested atomic.Bool
+
+	adopted       map[uint64]chan result // responses to the requests in Takeover.Requests; not changed after Open
+	isHandingOver atomic.Bool
+	commitErr     error // first failed commit; owned by the commit loop
 }
 
 // request is a submitted command and its response callback.
@@ -134,11 +135,15 @@ type request struct {
 	abandoned bool   // whether the caller stopped waiting; guarded by mu
 }
 
+type result struct {
+	value any
+	err   error
+}
+
 // Open starts a partition from its state in the journal.
 func Open(o Options) (*Partition, error) {
 	p := &Partition{
-		opts:   o,
-		writer: o.Journal.Writer(o.Number, o.Epoch),
+		opts: o,
 		engine: commands.NewEngine(engine.Options{
 			Partition:            o.Number,
 			Partitions:           o.Partitions,
@@ -160,10 +165,9 @@ func Open(o Options) (*Partition, error) {
 	for i := range p.queues {
 		p.queues[i] = make(chan *request, queueCapacity)
 	}
-	p.lastID = uint64(o.Now()) << 20 // avoids the request ids of earlier runs
-	if o.Epoch > 0 {                 // clocks differ between nodes, so use the epoch
-		p.prevLeaderTime = o.Journal.Time(o.Number)
-		p.lastID = uint64(o.Epoch) << 40
+	p.lastID = firstRequestID(o.Now())
+	if o.Takeover != nil {
+		p.applyTakeover(o.Takeover)
 	}
 	var pending []state.Outgoing
 	err := o.Journal.View(o.Number, func(tx *state.Tx) {
@@ -183,6 +187,12 @@ func Open(o Options) (*Partition, error) {
 	p.background.Go(p.processLoop)
 	return p, nil
 }
+
+// firstRequestID returns an id above those of earlier runs, which the state may still refer to.
+func firstRequestID(nowMillis int64) uint64 { return uint64(nowMillis) << 20 }
+
+// Stopped returns a channel that is closed when the partition has failed, was fenced or is being closed.
+func (p *Partition) Stopped() <-chan struct{} { return p.background.Stopping() }
 
 // Number returns the partition number, starting at 1.
 func (p *Partition) Number() int32 { return p.opts.Number }
@@ -207,10 +217,6 @@ func (p *Partition) Err() error {
 // Do executes a command and waits for its response. If ctx ends first, the command may still be executed. A command
 // rejected by the limiter (engine.ResourceExhausted) was not executed.
 func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
-	type result struct {
-		value any
-		err   error
-	}
 	ch := make(chan result, 1)
 	traits := commands.TraitsOf(cmd)
 	r := &request{
@@ -243,12 +249,14 @@ func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Com
 				}
 			}()
 		}
-		return nil, &engine.Rejection{
-			Code: engine.DeadlineExceeded,
-			Message: "The command was not finished in the time the request allows. " +
-				"It may still be executed: check the result before sending it again.",
-		}
+		return nil, errTimeout
 	}
+}
+
+var errTimeout = &engine.Rejection{
+	Code: engine.DeadlineExceeded,
+	Message: "The command was not finished in the time the request allows. " +
+		"It may still be executed: check the result before sending it again.",
 }
 
 // Send submits an internal command without waiting for the result. reply must not block.
@@ -312,7 +320,7 @@ func (p *Partition) abandon(r *request) (mustReleaseJobs bool) {
 
 // fail stops the partition after a storage failure or fencing.
 func (p *Partition) fail(err error) {
-	if errors.Is(err, journal.ErrFenced) || errors.Is(err, journal.ErrLeft) {
+	if errors.Is(err, journal.ErrFenced) || errors.Is(err, journal.ErrOutcomeUnknown) {
 		stopped := ErrStopped
 		p.failed.CompareAndSwap(nil, &stopped)
 		p.background.Stop()

@@ -181,9 +181,9 @@ func (c *AddItems) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reject
 
 // checkItem returns the reason why an item cannot be processed, or "".
 func checkItem(tx *engine.Tx, o *state.BatchOperation, t Item, call engine.Call) string {
-	if n := engine.PartitionOf(t.Key); n < 1 || n > tx.Options().Partitions {
+	if n := engine.PartitionOf(t.Key); n < 1 || n > tx.Routing().Partitions {
 		return fmt.Sprintf("Key %d is invalid: it refers to partition %d, but the cluster has %d partitions.",
-			t.Key, n, tx.Options().Partitions)
+			t.Key, n, tx.Routing().Partitions)
 	}
 	if rule := identity.RuleOf(itemOperations[o.Type]); call.Caller.Access != nil &&
 		!call.Caller.Access.Permits(rule, identity.Subject{ID: t.DefinitionID}) {

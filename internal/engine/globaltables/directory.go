@@ -20,6 +20,12 @@ func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...iden
 		return nil, engine.Reject(engine.InvalidState,
 			"The last administrator cannot be removed. Assign the role '%s' to another user or client first.", identity.Admin)
 	}
+	value, rejection := replicate(tx, call, value, identityRows(changes)...)
+	tx.Globals.SetDirectory(next)
+	return value, rejection
+}
+
+func identityRows(changes []identity.Change) []state.Row {
 	rows := make([]state.Row, len(changes))
 	for i, c := range changes {
 		rows[i] = state.Row{Table: state.Identity, ID: identity.RowID(c.Entry), Deleted: c.Deleted}
@@ -27,9 +33,7 @@ func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...iden
 			rows[i].Value = codec.Encode(c.Entry)
 		}
 	}
-	value, rejection := replicate(tx, call, value, rows...)
-	tx.Globals.SetDirectory(next)
-	return value, rejection
+	return rows
 }
 
 func endsMembership(c identity.Change) bool {

@@ -20,7 +20,7 @@ type OpenSession struct {
 }
 
 // Execute implements engine.Command.
-func (c *OpenSession) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+func (c *OpenSession) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) {
 	changes := []identity.Change{{Entry: &c.Session}}
 	var all, own sessionTally
 	for s := range tx.Globals.Directory().Sessions() {
@@ -41,7 +41,15 @@ func (c *OpenSession) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 	slices.SortFunc(changes[1:], func(x, y identity.Change) int {
 		return slices.Compare(identity.RowID(x.Entry), identity.RowID(y.Entry))
 	})
-	return changeDirectory(tx, call, nil, changes...)
+	changeSessions(tx, changes...)
+	return nil, nil
+}
+
+// changeSessions applies changes on partition 1 only, because no other partition reads sessions.
+func changeSessions(tx *engine.Tx, changes ...identity.Change) {
+	next := tx.Globals.Directory().With(changes...)
+	(&Replication{Rows: identityRows(changes)}).apply(tx)
+	tx.Globals.SetDirectory(next)
 }
 
 // sessionTally counts sessions and tracks the oldest.
@@ -62,10 +70,9 @@ func (o *sessionTally) add(s *identity.Session) {
 type EndSession struct{ ID string }
 
 // Execute implements engine.Command.
-func (c *EndSession) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
-	s := tx.Globals.Directory().Session(c.ID)
-	if s == nil {
-		return nil, nil
+func (c *EndSession) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) {
+	if s := tx.Globals.Directory().Session(c.ID); s != nil {
+		changeSessions(tx, identity.Change{Entry: s, Deleted: true})
 	}
-	return changeDirectory(tx, call, nil, identity.Change{Entry: s, Deleted: true})
+	return nil, nil
 }

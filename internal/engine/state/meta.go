@@ -12,11 +12,12 @@ type Meta struct {
 	Position      int64 // position of the last transaction
 	Clock         int64 // milliseconds: the Unix time if ClockPinned, otherwise the offset from the system clock
 	ClockPinned   bool
-	LastTicket    int64 // last scheduler ticket issued
-	WaitingQueues int64 // number of step queues that hold a ticket
-	Stopped       int64 // number of stopped root process instances
-	DeadLetters   int64 // number of dead letters, which is also the id of the last
-	Suspensions   int64 // number of Suspension rows
+	LastTicket    int64   // last scheduler ticket issued
+	WaitingQueues int64   // number of step queues that hold a ticket
+	Stopped       int64   // number of stopped root process instances
+	DeadLetters   int64   // number of dead letters, which is also the id of the last
+	Suspensions   int64   // number of Suspension rows
+	Routing       Routing // if zero, as in a new data directory, all partitions share all work
 }
 
 // Fields implements codec.Fields.
@@ -30,6 +31,7 @@ func (m *Meta) Fields(c *codec.Codec) {
 	c.Int64(&m.Stopped)
 	c.Int64(&m.DeadLetters)
 	c.Int64(&m.Suspensions)
+	c.Nested(m.Routing.Fields)
 }
 
 // Now returns the partition's time at the given system time, both in Unix milliseconds.

@@ -46,3 +46,8 @@ func (tx *Tx) EachReplicated(t ReplicatedTable, visit func(id, value []byte)) {
 		return true
 	})
 }
+
+// KeyPrefix returns the bytes with which the table's keys start in a partition.
+func (t ReplicatedTable) KeyPrefix(partition int32) []byte {
+	return NewTx(nil, partition).prefix(table(t))
+}

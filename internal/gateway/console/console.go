@@ -1,6 +1,7 @@
 package console
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -25,7 +26,7 @@ type Options struct {
 	// DiskSpace, if set, returns the free bytes of the data directory and whether they are too few to accept new work.
 	DiskSpace func() (free uint64, full bool)
 	// Timers returns the timers of the given element instances of one process instance, earliest first.
-	Timers func(of ...int64) ([]cluster.Timer, error)
+	Timers func(ctx context.Context, of ...int64) ([]cluster.Timer, error)
 	// OpenSimulation opens an in-memory cluster. If it is nil, simulations are disabled.
 	OpenSimulation func() (SimulationCluster, error)
 	// Next serves all requests that are not for the console.

@@ -62,7 +62,7 @@ func (c *Console) timersOf(r *http.Request, view *search.View, key int64) ([]Tim
 	for _, e := range active.Items {
 		of[e.Key], keys = e.ElementID, append(keys, e.Key)
 	}
-	all, err := c.options.Timers(keys...)
+	all, err := c.options.Timers(r.Context(), keys...)
 	found := []Timer{}
 	for _, t := range all[:min(len(all), maxTimers)] {
 		found = append(found, Timer{t.Element, of[t.Of], t.DueAt})

@@ -11,12 +11,11 @@ import (
 // Broker describes a cluster node. The name follows Camunda 8's management API.
 type Broker struct {
 	ID         int32   `json:"id"`
-	State      string  `json:"state"`   // ACTIVE, SILENT
+	State      string  `json:"state"`   // ACTIVE, DRAINING or UNREACHABLE
 	Address    string  `json:"address"` // for other nodes; empty on a single node
 	API        string  `json:"api"`
 	Version    string  `json:"version"`
 	Partitions []int32 `json:"leads"`
-	Behind     uint64  `json:"behind"` // replication lag in log entries
 }
 
 // Change is a completed change of the cluster.
@@ -34,10 +33,9 @@ type Cluster interface {
 	// LastChange returns the last purge, restore or mode change. Its id is 0 if there was none.
 	LastChange() Change
 	Move(ctx context.Context, partition, node int32) error
-	Dismiss(ctx context.Context, node int32) error
 }
 
-// registerClusterRoutes registers the endpoints that list nodes, remove a node and transfer partition leadership.
+// registerClusterRoutes registers the endpoints that list nodes and transfer partition leadership.
 func registerClusterRoutes(mux *http.ServeMux, c Cluster) {
 	show := func(w http.ResponseWriter, r *http.Request) {
 		brokers, problem, err := c.Brokers(r.Context())
@@ -65,13 +63,6 @@ func registerClusterRoutes(mux *http.ServeMux, c Cluster) {
 				show(w, r)
 			})))
 	}
-	change("DELETE /actuator/cluster/brokers/{node}", func(r *http.Request) error {
-		node, err := pathNumber(r, "node")
-		if err != nil {
-			return err
-		}
-		return c.Dismiss(r.Context(), node)
-	})
 	change("POST /actuator/cluster/partitions/{partition}/leader/{node}", func(r *http.Request) error {
 		partition, err := pathNumber(r, "partition")
 		if err != nil {

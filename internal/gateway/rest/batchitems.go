@@ -72,8 +72,9 @@ func (bh batchHandlers) finderFor(kind string) itemFinder {
 // ResumeBatchOperations resumes the item searches that a restart interrupted. Call it once after opening the cluster.
 // With several nodes, only stalled searches are resumed, because another node may still be running them.
 func (a *API) ResumeBatchOperations() error {
-	if isReplicated, _ := a.cluster.Role(); isReplicated {
-		a.cluster.RunInBackground(a.batches().adoptStalledSearches)
+	if a.cluster.HasDatabase() {
+		var cursors map[int64]string
+		a.cluster.RunPeriodically(stalledSearchTimeout, func() { cursors = a.batches().adoptStalledSearches(cursors) })
 		return nil
 	}
 	open, err := a.cluster.BatchSearches()
@@ -83,33 +84,23 @@ func (a *API) ResumeBatchOperations() error {
 	return err
 }
 
-// adoptStalledSearches periodically resumes the searches of failed nodes while this node leads the first partition.
-func (bh batchHandlers) adoptStalledSearches(ctx context.Context) {
-	tick := time.NewTicker(stalledSearchTimeout)
-	defer tick.Stop()
-	before := map[int64]string{}
-	for {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
-		}
-		open, err := bh.api.cluster.BatchSearches()
-		if _, leadsFirstPartition := bh.api.cluster.Role(); !leadsFirstPartition || err != nil {
-			clear(before)
-			continue
-		}
-		now := map[int64]string{}
-		var stalled []batchop.PendingSearch
-		for _, o := range open {
-			now[o.Batch] = string(o.Cursor)
-			if cursor, known := before[o.Batch]; known && cursor == now[o.Batch] {
-				stalled = append(stalled, o)
-			}
-		}
-		bh.resumeSearches(stalled)
-		before = now
+// adoptStalledSearches resumes the searches whose cursors are the same as before, if this node leads partition 1. It
+// returns the current cursors by batch operation.
+func (bh batchHandlers) adoptStalledSearches(before map[int64]string) map[int64]string {
+	open, err := bh.api.cluster.BatchSearches()
+	if err != nil || !bh.api.cluster.LeadsFirstPartition() {
+		return nil
 	}
+	now := map[int64]string{}
+	var stalled []batchop.PendingSearch
+	for _, o := range open {
+		now[o.Batch] = string(o.Cursor)
+		if cursor, known := before[o.Batch]; known && cursor == now[o.Batch] {
+			stalled = append(stalled, o)
+		}
+	}
+	bh.resumeSearches(stalled)
+	return now
 }
 
 func (bh batchHandlers) resumeSearches(open []batchop.PendingSearch) {

@@ -26,9 +26,9 @@ func (c *clusterStatusHandlers) register(h *contract.Handlers) {
 	h.GetClusterTopology = c.topology
 	h.TriggerClusterRebalance = c.rebalance
 	h.GetClusterRebalance = func(
-		ctx context.Context, _ *contract.GetClusterRebalanceInput,
+		_ context.Context, _ *contract.GetClusterRebalanceInput,
 	) (*contract.ClusterBalanceResponse, error) {
-		return c.balance(ctx), nil
+		return c.balance(), nil
 	}
 	h.CancelClusterRebalance = func(
 		_ context.Context, _ *contract.CancelClusterRebalanceInput,
@@ -48,9 +48,10 @@ func (c *clusterStatusHandlers) status(
 	}
 	code, status := http.StatusOK, contract.ClusterStatusStatusHealthy
 	switch {
-	case failed == len(partitions), failed == 0 && c.api.cluster.CheckAvailable() != nil:
+	case failed == len(partitions), failed == 0 && c.api.cluster.Err() != nil:
 		code, status = http.StatusServiceUnavailable, contract.ClusterStatusStatusDown
 	case failed > 0, c.api.options.Maintenance.State().Recovering,
+		slices.ContainsFunc(c.api.cluster.Leaders(), func(l cluster.Leader) bool { return l.Current == cluster.NoLeader }),
 		slices.ContainsFunc(c.api.cluster.Nodes(ctx), func(n cluster.NodeStatus) bool { return n.Unreachable }):
 		status = contract.ClusterStatusStatusDegraded
 	}
@@ -100,11 +101,11 @@ func (c *clusterStatusHandlers) topology(
 	return out, nil
 }
 
-func (c *clusterStatusHandlers) balance(ctx context.Context) *contract.ClusterBalanceResponse {
+func (c *clusterStatusHandlers) balance() *contract.ClusterBalanceResponse {
 	out := &contract.ClusterBalanceResponse{
 		State: contract.ClusterBalanceStateBalanced, LastCompletedRebalance: c.lastRebalance.Load(),
 	}
-	for i, leader := range c.api.cluster.Leaders(ctx) {
+	for i, leader := range c.api.cluster.Leaders() {
 		p := contract.ClusterRebalancePartition{
 			PartitionID: int32(i + 1), PhysicalTenantID: local.PhysicalTenant,
 			DesiredLeader: strconv.Itoa(int(leader.Desired)), State: contract.ClusterRebalancePartitionStateBalanced,
@@ -120,27 +121,31 @@ func (c *clusterStatusHandlers) balance(ctx context.Context) *contract.ClusterBa
 	return out
 }
 
-// rebalance completes at once if no leader has to move, as on a single node, and refuses otherwise.
+// rebalance waits until the nodes lead equal shares of the partitions.
 func (c *clusterStatusHandlers) rebalance(
 	ctx context.Context, in *contract.TriggerClusterRebalanceInput,
 ) (*contract.ClusterBalanceResponse, error) {
-	out, now := c.balance(ctx), time.Now().UTC()
+	before, startedAt := c.balance(), time.Now().UTC()
 	if in.DryRun {
-		return out, nil
+		return before, nil
 	}
+	if err := c.api.cluster.Rebalance(ctx); err != nil {
+		return nil, problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded, "%v", err)
+	}
+	out := c.balance()
 	done := &contract.ClusterCompletedRebalance{
-		StartedAt: now, FinishedAt: now, Result: contract.ClusterCompletedRebalanceResultCompleted,
+		StartedAt: startedAt, FinishedAt: time.Now().UTC(), Result: contract.ClusterCompletedRebalanceResultCompleted,
 	}
-	for _, p := range out.Partitions {
-		if p.State != contract.ClusterRebalancePartitionStateBalanced {
-			return nil, problemf(http.StatusBadRequest, TitleInvalidArgument, "a multi-node cluster rebalances only when "+
-				"a node joins or leaves: run tutti cluster transfer-leader %d %s", p.PartitionID, p.DesiredLeader)
+	for i, p := range out.Partitions[:len(before.Partitions)] {
+		result := contract.ClusterRebalanceOperationPartitionResultAlreadyLeader
+		if p.CurrentLeader != before.Partitions[i].CurrentLeader {
+			result = contract.ClusterRebalanceOperationPartitionResultTransferred
 		}
 		done.Partitions = append(done.Partitions, contract.ClusterRebalanceOperationPartition{
 			PartitionID: p.PartitionID, PhysicalTenantID: p.PhysicalTenantID,
 			CurrentLeader: p.CurrentLeader, DesiredLeader: p.DesiredLeader,
 			Progress: contract.ClusterRebalanceOperationPartitionProgressCompleted,
-			Result:   contract.Some(contract.ClusterRebalanceOperationPartitionResultAlreadyLeader),
+			Result:   contract.Some(result),
 		})
 	}
 	done.RebalanceID, out.LastCompletedRebalance = c.rebalances.Add(1), done

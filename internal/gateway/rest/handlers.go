@@ -63,10 +63,11 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	if o.Maintenance == nil {
-		replicated, _ := c.Role()
-		o.Maintenance = maintenance.New(maintenance.Options{
-			Replicated: replicated, Logger: o.Logger, SetRecovering: c.SetRecovering,
-		})
+		options := maintenance.Options{Logger: o.Logger, SetRecovering: c.SetRecovering}
+		if c.HasDatabase() {
+			options.Database = c
+		}
+		o.Maintenance = maintenance.New(options)
 	}
 	reader := search.NewReader(c.Store(), o.RequestTimeout)
 	a := &API{

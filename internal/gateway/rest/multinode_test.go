@@ -1,61 +1,36 @@
+//go:build integration
+
 package rest
 
 import (
 	"fmt"
 	"net"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/cluster/transport"
+	"github.com/tutti-io/tutti/internal/postgres"
+	"github.com/tutti-io/tutti/internal/postgres/pgtest"
 )
 
 // openThreeNodes starts a three-node cluster with a server per node.
 func openThreeNodes(t *testing.T) (servers [3]*testServer) {
 	t.Helper()
-	var addresses []string
-	for range servers {
+	db, err := postgres.Open(postgres.Options{URL: pgtest.URL(t)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(db.Close)
+	database := &cluster.DatabaseOptions{Database: db, Lease: time.Minute, Listen: func() (cluster.Transport, error) {
 		l, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
-			t.Fatal(err)
+			return nil, err
 		}
-		addresses = append(addresses, l.Addr().String())
-		_ = l.Close()
-	}
-	var opening sync.WaitGroup
+		return transport.New(l, l.Addr().String()), nil
+	}}
 	for i := range servers {
-		o := cluster.Options{
-			Dir:        t.TempDir(),
-			Partitions: 3,
-			Replication: &cluster.ReplicationOptions{
-				Nodes:          addresses,
-				Self:           addresses[i],
-				Listen:         func() (net.Listener, error) { return net.Listen("tcp", addresses[i]) },
-				FailureTimeout: 300 * time.Millisecond,
-			},
-		}
-		opening.Go(func() {
-			c, err := cluster.Open(o)
-			if err != nil {
-				t.Error(err)
-				return
-			}
-			servers[i] = &testServer{t: t, cluster: c}
-		})
-	}
-	opening.Wait()
-	t.Cleanup(func() {
-		for _, s := range servers {
-			if s != nil {
-				_ = s.cluster.Close()
-			}
-		}
-	})
-	if t.Failed() {
-		t.FailNow()
-	}
-	for i, s := range servers {
-		servers[i] = s.withOptions(APIOptions{})
+		servers[i] = open(t, cluster.Options{Dir: t.TempDir(), Partitions: 4, Database: database}, APIOptions{})
 	}
 	return servers
 }

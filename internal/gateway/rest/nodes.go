@@ -1,10 +1,10 @@
 package rest
 
 import (
+	"context"
 	"encoding/json"
 	"net"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -17,9 +17,9 @@ import (
 type nodeResponse struct {
 	Number     int32   `json:"nodeId"`
 	Address    string  `json:"address"`
-	Here       bool    `json:"here"`
-	Silent     bool    `json:"silent"`
-	Behind     uint64  `json:"behind"` // replication lag in log entries
+	Version    string  `json:"version"`
+	IsLocal    bool    `json:"isLocal"`
+	State      string  `json:"state"` // see cluster.NodeStatus.State
 	Partitions []int32 `json:"partitions"`
 }
 
@@ -43,9 +43,9 @@ func (a *API) Nodes(path string, next http.Handler) http.Handler {
 			shown = append(shown, nodeResponse{
 				Number:     n.Number,
 				Address:    n.Address,
-				Here:       n.IsLocal,
-				Silent:     n.Unreachable,
-				Behind:     n.Lag,
+				Version:    n.Version,
+				IsLocal:    n.IsLocal,
+				State:      n.State(),
 				Partitions: append([]int32{}, n.Partitions...),
 			})
 		}
@@ -71,17 +71,31 @@ func (a *API) transferLeadership(r *http.Request, subpath string) *Problem {
 	return nil
 }
 
-// clusterTopology returns the topology of a multi-node cluster, in which every node replicates all partitions.
-func (a *API) clusterTopology(nodes []cluster.NodeStatus) *contract.TopologyResponse {
+// topology lists each node with the partitions that it leads. The replication factor is 1, because a database does the
+// replication.
+func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*contract.TopologyResponse, error) {
+	nodes, partitions := a.cluster.Nodes(ctx), a.cluster.Partitions()
+	if nodes == nil {
+		self := cluster.NodeStatus{IsLocal: true}
+		self.API = net.JoinHostPort(a.options.Host, strconv.Itoa(int(a.options.Port)))
+		self.Address, self.Version = self.API, a.options.Version
+		for _, p := range partitions {
+			self.Partitions = append(self.Partitions, p.Number)
+		}
+		nodes = append(nodes, self)
+	}
+	control, state := a.options.Maintenance.State(), contract.PartitionStateActive
+	if control.Recovering {
+		state = contract.PartitionStateRecovering
+	}
 	t := &contract.TopologyResponse{
 		ClusterSize:           int32(len(nodes)),
-		ReplicationFactor:     int32(len(nodes)),
+		ReplicationFactor:     1,
+		PartitionsCount:       int32(len(partitions)),
 		GatewayVersion:        Version(a.options.Version),
-		LastCompletedChangeID: "-1",
+		LastCompletedChangeID: formatChangeID(control.LastChange.ID),
 		ClusterID:             contract.Some(a.cluster.ID()),
 	}
-	partitions := a.cluster.Partitions()
-	t.PartitionsCount = int32(len(partitions))
 	for _, node := range nodes {
 		broker := contract.BrokerInfo{
 			BrokerID: strconv.Itoa(int(node.Number)),
@@ -89,27 +103,20 @@ func (a *API) clusterTopology(nodes []cluster.NodeStatus) *contract.TopologyResp
 			Version:  Version(node.Version),
 		}
 		broker.Host, broker.Port = apiAddress(node)
-		for _, p := range partitions {
-			role, health := contract.PartitionRoleFollower, contract.PartitionHealthHealthy
-			switch {
-			case node.Unreachable:
-				role, health = contract.PartitionRoleInactive, contract.PartitionHealthDead
-			case slices.Contains(node.Partitions, p.Number):
-				role = contract.PartitionRoleLeader
+		for _, number := range node.Partitions {
+			p := contract.Partition{
+				PartitionID: number, Role: contract.PartitionRoleLeader, Health: contract.PartitionHealthHealthy, State: state,
 			}
-			if node.IsLocal && p.Err != nil {
-				health = contract.PartitionHealthUnhealthy
+			if node.Unreachable {
+				p.Role, p.Health = contract.PartitionRoleInactive, contract.PartitionHealthDead
+			} else if node.IsLocal && partitions[number-1].Err != nil {
+				p.Health = contract.PartitionHealthUnhealthy
 			}
-			broker.Partitions = append(broker.Partitions, contract.Partition{
-				PartitionID: p.Number,
-				Role:        role,
-				Health:      health,
-				State:       contract.PartitionStateActive,
-			})
+			broker.Partitions = append(broker.Partitions, p)
 		}
 		t.Brokers = append(t.Brokers, broker)
 	}
-	return t
+	return t, nil
 }
 
 // apiAddress returns the host of a node's cluster address and the port of its API.

@@ -38,8 +38,14 @@ func (qh queryHandlers) register(h *contract.Handlers) {
 // awaitReadModel waits until acknowledged commands are visible and returns a context with the remaining request
 // timeout.
 func (a *API) awaitReadModel(ctx context.Context) (context.Context, context.CancelFunc, error) {
+	return a.awaitVisibility(ctx, a.cluster.WaitVisible)
+}
+
+func (a *API) awaitVisibility(
+	ctx context.Context, wait func(context.Context) error,
+) (context.Context, context.CancelFunc, error) {
 	ctx, cancel := context.WithTimeout(ctx, a.options.RequestTimeout)
-	if err := a.cluster.WaitVisible(ctx); err != nil {
+	if err := wait(ctx); err != nil {
 		cancel()
 		if errors.Is(err, context.DeadlineExceeded) {
 			err = problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded,
@@ -92,7 +98,9 @@ func runSearchWithin[K ~int64, R, T any](
 func getByKey[K ~int64, R, T any](
 	ctx context.Context, a *API, entity string, key K, read func(context.Context, int64) (R, error), convert func(R) *T,
 ) (*T, error) {
-	ctx, cancel, err := a.awaitReadModel(ctx)
+	ctx, cancel, err := a.awaitVisibility(ctx, func(ctx context.Context) error {
+		return a.cluster.WaitKeyVisible(ctx, int64(key))
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ func (a *API) registerSystem(h *contract.Handlers) {
 	}
 	h.GetAuthentication = a.getAuthentication
 	h.GetStatus = func(context.Context, *contract.GetStatusInput) error {
-		if err := a.cluster.CheckAvailable(); err != nil {
+		if err := a.cluster.Err(); err != nil {
 			return &Problem{Status: http.StatusServiceUnavailable, Title: "UNAVAILABLE", Detail: err.Error()}
 		}
 		return nil
@@ -73,43 +73,6 @@ func Version(own string) string {
 		}
 		return '-'
 	}, cmp.Or(own, "development"))
-}
-
-func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*contract.TopologyResponse, error) {
-	if nodes := a.cluster.Nodes(ctx); nodes != nil {
-		return a.clusterTopology(nodes), nil
-	}
-	control, partitionState := a.options.Maintenance.State(), contract.PartitionStateActive
-	if control.Recovering {
-		partitionState = contract.PartitionStateRecovering
-	}
-	broker := contract.BrokerInfo{
-		BrokerID: singleBrokerID,
-		Host:     a.options.Host,
-		Port:     a.options.Port,
-		Version:  Version(a.options.Version),
-	}
-	for _, p := range a.cluster.Partitions() {
-		health := contract.PartitionHealthHealthy
-		if p.Err != nil {
-			health = contract.PartitionHealthUnhealthy
-		}
-		broker.Partitions = append(broker.Partitions, contract.Partition{
-			PartitionID: p.Number,
-			Role:        contract.PartitionRoleLeader,
-			Health:      health,
-			State:       partitionState,
-		})
-	}
-	return &contract.TopologyResponse{
-		Brokers:               []contract.BrokerInfo{broker},
-		ClusterSize:           1,
-		ReplicationFactor:     1,
-		PartitionsCount:       int32(len(broker.Partitions)),
-		GatewayVersion:        Version(a.options.Version),
-		LastCompletedChangeID: formatChangeID(control.LastChange.ID),
-		ClusterID:             contract.Some(a.cluster.ID()),
-	}, nil
 }
 
 // formatChangeID returns the API's form of a change id, in which -1 means none.

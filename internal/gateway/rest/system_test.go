@@ -30,10 +30,6 @@ func TestClusterIDIsUniqueAndStable(t *testing.T) {
 		again != id || other == id {
 		t.Errorf("the id is %q, after a restart %q, that of another cluster %q", id, again, other)
 	}
-	several := (&API{cluster: s.cluster}).clusterTopology([]cluster.NodeStatus{{}})
-	if several.ClusterID.Or("") != id {
-		t.Errorf("where there are several nodes the id is %q, expected %q", several.ClusterID.Or(""), id)
-	}
 }
 
 func TestWindows1252ModelIsServedAsUTF8(t *testing.T) {

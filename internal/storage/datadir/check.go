@@ -66,10 +66,9 @@ func inspect(ctx context.Context, dir string) (found Report, err error) {
 		readModelErr = projection.ErrForeign
 		readModel = nil
 	}
-	_, nodeFileErr := os.Stat(filepath.Join(dir, nodeFile))
 	errs := []error{readModelErr}
 	for n := int32(1); n <= id.Partitions && ctx.Err() == nil; n++ {
-		running, err := checkPartition(j, n, readModel, nodeFileErr == nil)
+		running, err := checkPartition(j, n, readModel)
 		found.Running += running
 		switch {
 		case errors.Is(err, errOutOfSync):
@@ -87,14 +86,8 @@ func inspect(ctx context.Context, dir string) (found Report, err error) {
 // errOutOfSync marks a problem as a warning: the server repairs or tolerates it at startup.
 var errOutOfSync = errors.New("the journal and the read model are out of sync")
 
-// nodeFile exists only in the data directory of a cluster node.
-const nodeFile = "node"
-
-// checkPartition reads a partition's state and log and compares them with the read model, if there is one. On a
-// replicated node the journal may lag after a crash, because Raft replays the missing batches.
-func checkPartition(
-	j *journal.Journal, n int32, readModel *projection.Summary, replicated bool,
-) (running int64, err error) {
+// checkPartition reads a partition's state and log and compares them with the read model, if there is one.
+func checkPartition(j *journal.Journal, n int32, readModel *projection.Summary) (running int64, err error) {
 	var statePosition int64
 	instances := map[int64]struct{}{}
 	err = j.View(n, func(tx *state.Tx) {
@@ -129,7 +122,7 @@ func checkPartition(
 		return running, err
 	case last != 0 && last != statePosition:
 		return running, fmt.Errorf("the log ends at position %d, but the state is at position %d", last, statePosition)
-	case readModel == nil, replicated && readModel.Positions[n] > statePosition:
+	case readModel == nil:
 		return running, nil
 	case readModel.Positions[n] > statePosition:
 		return running, fmt.Errorf("the journal is older than the read model: their positions are %d and %d",

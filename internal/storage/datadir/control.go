@@ -15,7 +15,7 @@ import (
 // controlFile holds the Control. It is outside the stores, so that it outlives a purge and is not part of a backup.
 const controlFile = "control"
 
-// Control is the operational state of a single node. It is stored as JSON, so fields must not be renamed.
+// Control is the operational state of a cluster. It is stored as JSON, so fields must not be renamed.
 type Control struct {
 	LastChange Change `json:"lastChange,omitzero"`
 	Recovering bool   `json:"recovering,omitzero"`
@@ -49,12 +49,21 @@ func readControl(dir string) (c Control, err error) {
 
 // WriteControl replaces the control file atomically and durably.
 func WriteControl(dir string, c Control) error {
-	file := filepath.Join(dir, controlFile)
+	content, err := json.Marshal(c)
+	if err != nil {
+		return err
+	}
+	return writeAtomically(dir, controlFile, append(content, '\n'))
+}
+
+func writeAtomically(dir, name string, content []byte) error {
+	file := filepath.Join(dir, name)
 	out, err := os.OpenFile(file+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(json.NewEncoder(out).Encode(c), out.Sync(), out.Close()); err != nil {
+	_, err = out.Write(content)
+	if err := errors.Join(err, out.Sync(), out.Close()); err != nil {
 		return err
 	}
 	if err := os.Rename(file+".new", file); err != nil {

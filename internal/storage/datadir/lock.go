@@ -57,8 +57,16 @@ func checkContent(dir string) error {
 	if err != nil {
 		return fmt.Errorf("cannot read the data directory %s: %w; change its owner or choose another directory", dir, err)
 	}
+	if isCache(dir) {
+		return fmt.Errorf("%s is the cache of a node whose data is in a database: add --database, or choose another "+
+			"directory to start without that data", dir)
+	}
+	if _, err := os.Stat(filepath.Join(dir, "raft")); err == nil {
+		return fmt.Errorf("%s belongs to a node of a Raft cluster, which this version does not support: make a backup "+
+			"with the version that wrote it, and run tutti restore", dir)
+	}
 	var others []string
-	history, restoring, copied, begins := false, false, false, false
+	history, restoring := false, false
 	for _, e := range entries {
 		switch name := e.Name(); {
 		case name == "journal":
@@ -67,11 +75,7 @@ func checkContent(dir string) error {
 			history = true
 		case name == stagingDir:
 			restoring = true
-		case name == "copy":
-			copied = true
-		case name == "begins":
-			begins = true
-		case name == "reserve", name == nodeFile, name == "copy-arriving": // left by an interrupted first start
+		case name == "reserve": // left by an interrupted first start
 		case name == controlFile:
 		case name == lockFile, name == "lost+found", strings.HasPrefix(name, "."), strings.HasPrefix(name, "read.db"):
 		default:
@@ -82,15 +86,9 @@ func checkContent(dir string) error {
 	switch {
 	case control.Pending != "", control.LastChange.ID > 0 && !history: // a purge or online restore was interrupted
 		return nil
-	case copied && begins: // a complete snapshot from another node is ready to be installed
-		return nil
 	case restoring:
 		return fmt.Errorf("the data directory %s contains an unfinished restore: run tutti restore again, or empty the "+
 			"directory to start from scratch", dir)
-	case copied:
-		others = append(others, "copy")
-	}
-	switch {
 	case history:
 		return fmt.Errorf("the data directory %s has a read model (read.db) but no journal: "+
 			"restore the whole directory from a backup, or empty it to start from scratch", dir)

@@ -49,13 +49,12 @@ func TestLockChecksContent(t *testing.T) {
 		files []string
 		want  string
 	}{
-		"documents":                 {[]string{"notes.txt", "taxes.ods"}, "notes.txt, taxes.ods"},
-		"no journal":                {[]string{"read.db", "read.db-wal", lockFile}, "no journal"},
-		"interrupted first start":   {[]string{lockFile, "reserve", "node", "begins", "copy-arriving"}, ""},
-		"snapshot being installed":  {[]string{lockFile, "reserve", "node", "begins", "copy", "read.db"}, ""},
-		"unrelated file named copy": {[]string{"copy"}, "copy"},
-		"a mount point":             {[]string{"lost+found", ".keep"}, ""},
-		"a cluster with notes":      {[]string{"journal", "read.db", "notes.txt"}, ""},
+		"documents":               {[]string{"notes.txt", "taxes.ods"}, "notes.txt, taxes.ods"},
+		"no journal":              {[]string{"read.db", "read.db-wal", lockFile}, "no journal"},
+		"interrupted first start": {[]string{lockFile, "reserve"}, ""},
+		"a Raft node":             {[]string{"journal", "raft"}, "Raft cluster"},
+		"a mount point":           {[]string{"lost+found", ".keep"}, ""},
+		"a cluster with notes":    {[]string{"journal", "read.db", "notes.txt"}, ""},
 	} {
 		dir := t.TempDir()
 		for _, file := range tc.files {

@@ -6,7 +6,4 @@
 //
 // An upload is first written to a Draft, a synced temporary file. Draft.Commit turns it into a document. Expired
 // documents are invisible immediately, and Expire deletes their files.
-//
-// In a replicated cluster the replicated log determines which documents exist. Each node stages the content with
-// Draft.Stage and calls CommitStaged when the log entry is committed.
 package document

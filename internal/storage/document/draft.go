@@ -17,11 +17,11 @@ import (
 // chunkSize is the buffer size for copying content, in bytes.
 const chunkSize = 128 << 10
 
-// Draft is uploaded content that is not a document yet. The caller must call Commit, Stage or Drop.
+// Draft is uploaded content that is not a document yet. The caller must call Commit or Drop.
 type Draft struct {
 	Size int64
 	Hash string // hex-encoded SHA-256
-	path string // empty after Commit, Stage or Drop
+	path string // empty after Commit or Drop
 	s    *Store
 }
 
@@ -106,7 +106,7 @@ func (d *Draft) Content() (io.ReadCloser, error) {
 	return f, nil
 }
 
-// Drop deletes the draft. It does nothing after Commit or Stage.
+// Drop deletes the draft. It does nothing after Commit.
 func (d *Draft) Drop() {
 	if d.path != "" {
 		d.s.release(d.Size)

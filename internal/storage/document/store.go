@@ -37,8 +37,7 @@ type Document struct {
 	ProcessDefinitionID string          `json:"processDefinitionId,omitzero"`
 	ProcessInstanceKey  int64           `json:"processInstanceKey,omitzero"`
 	CustomProperties    json.RawMessage `json:"customProperties,omitzero"` // an object
-	// unique upload id; set only in a replicated cluster
-	Upload string `json:"upload,omitzero"`
+	Upload              string          `json:"upload,omitzero"`           // lets a bucket recognize a retried upload
 }
 
 // Options configures a Store.
@@ -50,8 +49,6 @@ type Options struct {
 	Full func() string
 	// Capacity limits the total bytes of an in-memory store. 0 means no limit.
 	Capacity int64
-	// Replicated keeps staged content across restarts.
-	Replicated bool
 }
 
 // Store is a document store in a directory. It is safe for concurrent use.
@@ -90,9 +87,6 @@ func Open(o Options) (*Store, error) {
 		exists[name] = true
 	}
 	for _, name := range names {
-		if o.Replicated && strings.HasSuffix(name, stagedSuffix) {
-			continue
-		}
 		content, meta := strings.CutSuffix(name, metadataSuffix)
 		if strings.HasSuffix(name, draftSuffix) || meta && !exists[content] || !meta && !exists[name+metadataSuffix] {
 			if err := o.FS.Remove(s.path(name)); err != nil {

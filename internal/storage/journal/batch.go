@@ -1,8 +1,6 @@
 package journal
 
 import (
-	"encoding/binary"
-
 	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -11,16 +9,14 @@ import (
 
 // Batch is one transaction of one partition. One goroutine uses it until Apply; another may call Wait.
 type Batch struct {
-	j       *Journal
-	b       *pebble.Batch
-	w       *Writer // nil without replication
-	payload []byte
-	pending *pending
+	j        *Journal
+	b        *pebble.Batch
+	appended <-chan error // the result of the append to the database; nil unless the journal is a cache
 }
 
 var _ state.KV = (*Batch)(nil)
 
-// Begin starts a local batch, which is not replicated.
+// Begin starts a batch.
 func (j *Journal) Begin() *Batch { return &Batch{j: j, b: j.db.NewIndexedBatch()} }
 
 // Get implements state.KV.
@@ -72,27 +68,14 @@ func (b *Batch) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 }
 
 // Size returns the current size of the batch in bytes.
-func (b *Batch) Size() int {
-	if b.w != nil {
-		return b.b.Len() - b.w.proposedBytes
-	}
-	return b.b.Len()
-}
-
-// SetPayload attaches data that is delivered to all nodes with the batch. It is ignored without replication.
-func (b *Batch) SetPayload(payload []byte) { b.payload = payload }
+func (b *Batch) Size() int { return b.b.Len() }
 
 // Apply appends the batch's log entry and makes its writes visible without waiting for the disk. The caller must then
 // call Wait.
 func (b *Batch) Apply(partition int32, position, timeMillis int64, records []record.Record) error {
-	size := 8
-	value := make([]byte, 8, size+len(records)*256)
-	binary.BigEndian.PutUint64(value, uint64(timeMillis))
-	for _, r := range records {
-		value = record.Append(value, r)
-	}
-	if b.w != nil {
-		return b.w.apply(b, position, value, records)
+	value := encodeEntry(timeMillis, records)
+	if b.j.writer != nil {
+		return b.applyToCache(value)
 	}
 	if err := b.b.Set(logKey(partition, position), value, nil); err != nil {
 		return &state.StorageError{Op: "write", Err: err}
@@ -103,11 +86,11 @@ func (b *Batch) Apply(partition int32, position, timeMillis int64, records []rec
 	return nil
 }
 
-// Wait blocks until the batch is durable. ErrFenced means that the batch was discarded, and ErrLeft that its outcome is
-// unknown. After any other error the store is unusable.
+// Wait blocks until the batch is durable. After an error the store is unusable. For a cache, the error is ErrFenced or
+// ErrOutcomeUnknown.
 func (b *Batch) Wait() error {
-	if b.w != nil {
-		return <-b.pending.done
+	if b.appended != nil {
+		return <-b.appended
 	}
 	if err := b.b.SyncWait(); err != nil {
 		return &state.StorageError{Op: "sync", Err: oneLine(err)}
@@ -116,10 +99,4 @@ func (b *Batch) Wait() error {
 }
 
 // Discard drops a batch that was not applied.
-func (b *Batch) Discard() {
-	if b.w != nil {
-		b.w.stale = b.w.stale || b.b.Len() > b.w.proposedBytes
-		return
-	}
-	_ = b.b.Close()
-}
+func (b *Batch) Discard() { _ = b.b.Close() }

@@ -8,7 +8,7 @@ import (
 
 // Checkpoint writes a consistent copy of the store to dir, which must not exist. Files are hard-linked where possible.
 func (j *Journal) Checkpoint(dir string) error {
-	if j.walDisabled {
+	if j.isCache {
 		if err := j.db.Flush(); err != nil {
 			return fmt.Errorf("copy the journal: %w", oneLine(err))
 		}

@@ -11,6 +11,9 @@
 // The log is trimmed once the read model has stored its records durably. After a crash the read model catches up with
 // Read.
 //
+// With a database, the Log is the source of truth and each partition has its own Journal as a cache. Apply writes to
+// the cache and queues the batch in the node's Appender, and Wait returns when the database has committed it.
+//
 // Invariants:
 //   - A partition's positions are 1, 2, 3, ... without gaps.
 //   - After a failed sync the node must stop. A retry could report lost data as durable.
@@ -19,7 +22,6 @@
 //
 //	partition (2 bytes) | ...                          state, see package state
 //	0xfffb | partition (2 bytes) | consumer            cursors and writer ids
-//	0xfffc ...                                         replication metadata
 //	0xfffd, 0xfffe                                     cluster identity
 //	0xffff | partition (2 bytes) | position (8 bytes)  time (8 bytes) and records
 package journal

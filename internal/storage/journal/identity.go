@@ -88,17 +88,11 @@ func (j *Journal) BeginIDChange(id Identity) (Identity, error) {
 
 // FinishIDChange deletes the previous cluster id.
 func (j *Journal) FinishIDChange() error {
-	if j.walDisabled {
-		return errors.Join(j.db.Delete(previousIDKey, pebble.NoSync), j.db.Flush())
-	}
 	return j.db.Delete(previousIDKey, pebble.Sync)
 }
 
 // setDurable writes a metadata key and syncs it.
 func (j *Journal) setDurable(key, value []byte) error {
-	if j.walDisabled {
-		return errors.Join(j.db.Set(key, value, pebble.NoSync), j.db.Flush())
-	}
 	return j.db.Set(key, value, pebble.Sync)
 }
 

@@ -36,22 +36,24 @@ type Options struct {
 	Dir        string // empty for an in-memory store
 	FS         vfs.FS // defaults to the operating system's, or to memory if Dir is empty
 	CacheBytes int64  // block cache size, excluding memtables; defaults to 64 MiB
-	// Replicated disables Pebble's write-ahead log, because the replicated log replays lost batches after a crash. See
-	// EnableReplication.
-	Replicated bool
-	Logger     *slog.Logger
+	// SharedCache, if set, makes the journal a cache of one partition whose log is in a database. It then has no
+	// write-ahead log and does not survive Close.
+	SharedCache *BlockCache
+	Logger      *slog.Logger
 }
 
-// Journal is a node's store for all its partitions.
+// Journal is a node's store for all its partitions, or its cache of one partition.
 type Journal struct {
-	dir         string
-	disk        vfs.FS
-	onDisk      bool
-	db          *pebble.DB
-	cache       *pebble.Cache
-	corruption  atomic.Pointer[error]
-	walDisabled bool
-	replication *replication // nil without replication
+	dir        string
+	disk       vfs.FS
+	onDisk     bool
+	db         *pebble.DB
+	cache      *pebble.Cache
+	corruption atomic.Pointer[error]
+
+	isCache      bool
+	writer       *logWriter // set while a cache appends to the log
+	writtenBytes atomic.Int64
 }
 
 // Open opens the store, creating it if the directory is empty.
@@ -72,13 +74,12 @@ func Open(o Options) (*Journal, error) {
 	if dir == "" {
 		dir = "journal"
 	}
-	// Pebble charges memtables to the block cache, so add their size.
-	cache := pebble.NewCache(o.CacheBytes + writeBuffers*writeBufferBytes)
-	j := &Journal{dir: dir, disk: fsys, onDisk: o.Dir != "", cache: cache, walDisabled: o.Replicated}
+	cache, bufferBytes := o.memory()
+	j := &Journal{dir: dir, disk: fsys, onDisk: o.Dir != "", cache: cache, isCache: o.SharedCache != nil}
 	opts := &pebble.Options{
 		FS: fsys, Cache: cache, FormatMajorVersion: pebbleFormat,
-		MemTableSize: writeBufferBytes, MemTableStopWritesThreshold: writeBuffers,
-		L0CompactionThreshold: 4, L0StopWritesThreshold: 48, DisableWAL: o.Replicated,
+		MemTableSize: bufferBytes, MemTableStopWritesThreshold: writeBuffers,
+		L0CompactionThreshold: 4, L0StopWritesThreshold: 48, DisableWAL: j.isCache,
 		Logger: pebbleLog{o.Logger, func() { disk.ExitIfMissing(fsys, dir, o.Logger) }},
 		// Without this listener Pebble exits on corruption. With it, the read returns an error.
 		EventListener: &pebble.EventListener{
@@ -97,6 +98,16 @@ func Open(o Options) (*Journal, error) {
 		return nil, err
 	}
 	return j, nil
+}
+
+// memory returns a new reference to the block cache, and the size of a memtable.
+func (o *Options) memory() (_ *pebble.Cache, bufferBytes uint64) {
+	if o.SharedCache != nil {
+		o.SharedCache.blocks.Ref()
+		return o.SharedCache.blocks, cacheWriteBufferBytes
+	}
+	// Pebble charges memtables to the block cache, so add their size.
+	return pebble.NewCache(o.CacheBytes + writeBuffers*writeBufferBytes), writeBufferBytes
 }
 
 // open opens Pebble and translates its errors into advice for the operator.
@@ -158,11 +169,7 @@ func openStore(dir string, opts *pebble.Options) (db *pebble.DB, err error) {
 
 // Close closes the store. Batches that have not been applied are lost.
 func (j *Journal) Close() error {
-	var err error
-	if j.walDisabled { // avoids a long replay at the next start
-		err = j.db.Flush()
-	}
-	err = errors.Join(err, j.db.Close())
+	err := j.db.Close()
 	j.cache.Unref()
 	return err
 }
@@ -187,6 +194,23 @@ type Entry struct {
 	Writer uint64
 }
 
+func encodeEntry(timeMillis int64, records []record.Record) []byte {
+	value := binary.BigEndian.AppendUint64(make([]byte, 0, 8+len(records)*256), uint64(timeMillis))
+	for _, r := range records {
+		value = record.Append(value, r)
+	}
+	return value
+}
+
+func decodeEntry(partition int32, position int64, value []byte) (Entry, error) {
+	if len(value) < 8 {
+		return Entry{}, fmt.Errorf("entry %d is truncated", position)
+	}
+	records, err := record.DecodeAll(value[8:])
+	at := int64(binary.BigEndian.Uint64(value))
+	return Entry{Partition: partition, Position: position, Time: at, Records: records}, err
+}
+
 // Read calls visit with the entries of a partition's log from a position on, in order.
 func (j *Journal) Read(partition int32, from int64, visit func(Entry) error) error {
 	it, err := j.db.NewIter(&pebble.IterOptions{
@@ -196,16 +220,10 @@ func (j *Journal) Read(partition int32, from int64, visit func(Entry) error) err
 	}
 	defer it.Close()
 	for it.First(); it.Valid(); it.Next() {
-		v := it.Value()
-		if len(v) < 8 {
-			return fmt.Errorf("read log of partition %d: entry %x is truncated", partition, it.Key())
-		}
-		records, err := record.DecodeAll(v[8:])
+		e, err := decodeEntry(partition, int64(binary.BigEndian.Uint64(it.Key()[4:])), it.Value())
 		if err != nil {
 			return j.readError(fmt.Sprintf("the log of partition %d", partition), err)
 		}
-		e := Entry{Partition: partition, Position: int64(binary.BigEndian.Uint64(it.Key()[4:])),
-			Time: int64(binary.BigEndian.Uint64(v)), Records: records}
 		if err := visit(e); err != nil {
 			return err
 		}

@@ -1,86 +1,38 @@
 package journal
 
 import (
-	"github.com/tutti-io/tutti/internal/storage/codec"
+	"context"
+	"errors"
+	"iter"
 )
 
-// Log is the replicated log that orders the batches of all partitions. Committed entries are passed to Journal.Commit.
-type Log interface {
-	// Propose submits an entry without waiting. The entry may be committed once, several times or never. An error means
-	// that it was definitely dropped.
-	Propose(proposal []byte) error
+// ErrSessionEnded is wrapped by the errors of a database that was restarted, promoted or purged after the node joined.
+// The statement had no effect. Its history may differ from what the node remembers, so the node must join again.
+var ErrSessionEnded = errors.New("the database session has ended")
+
+// RowID identifies a row of a partition's log in a database.
+type RowID struct {
+	First, Last int64  // positions of the row's first and last batch
+	Writer      uint64 // random id that the partition leader chose when it took over
 }
 
-// Kind is the type of a replicated log entry. The numbers are stored on disk.
-type Kind byte
-
-// Entry kinds.
-const (
-	KindBatch          Kind = 1 // a partition's batch; applied only with the current epoch and the next position
-	KindOwner          Kind = 2 // a change of partition leader; Epoch is the epoch that ends
-	KindRow            Kind = 3 // sets a cluster-wide row, or deletes it if Payload is nil
-	KindBroadcast      Kind = 4 // a message to all nodes that is not stored
-	KindCompareAndSwap Kind = 5 // like KindRow, but applied only if the row's value equals Before
-)
-
-// Proposal is an entry of the replicated log.
-type Proposal struct {
-	Kind      Kind
+// Row holds consecutive batches of a partition. A log starts with a seed row, which has no data.
+type Row struct {
+	RowID
 	Partition int32
-	Epoch     int64  // incremented with each change of partition leader
-	Position  int64  // position of a batch
-	Node      uint64 // id of the new partition leader
-	Name      string // name of a row or broadcast
-	Payload   []byte // value of a row or broadcast, or the data from Batch.SetPayload
-
-	log   []byte // a batch's entry for the partition log
-	write []byte // a batch's state changes, as a Pebble batch
-
-	Before []byte // expected value for KindCompareAndSwap; empty if the row must not exist
-
-	Index uint64 // index in the replicated log; not encoded
+	Previous  RowID // the row on which the writer has built; only Log.Append uses it
+	Data      []byte
 }
 
-// Fields implements codec.Fields.
-func (p *Proposal) Fields(c *codec.Codec) {
-	c.Byte((*byte)(&p.Kind))
-	c.Int32(&p.Partition)
-	c.Int64(&p.Epoch)
-	c.Int64(&p.Position)
-	c.Uint64(&p.Node)
-	c.String(&p.Name)
-	c.Bytes(&p.Payload)
-	c.Bytes(&p.log)
-	c.Bytes(&p.write)
-	c.Bytes(&p.Before)
-}
-
-// Owner identifies the leader of a partition.
-type Owner struct {
-	Node  uint64 // 0 if there is no leader yet
-	Epoch int64
-}
-
-// Fields implements codec.Fields.
-func (o *Owner) Fields(c *codec.Codec) {
-	c.Uint64(&o.Node)
-	c.Int64(&o.Epoch)
-}
-
-// AppliedState identifies the last replicated log entry that was applied to the store.
-type AppliedState struct {
-	Index, Term uint64
-	Members     []byte // the encoded Raft membership at that entry
-}
-
-// Fields implements codec.Fields.
-func (m *AppliedState) Fields(c *codec.Codec) {
-	c.Uint64(&m.Index)
-	c.Uint64(&m.Term)
-	c.Bytes(&m.Members)
-}
-
-// Encode returns the bytes to pass to Log.Propose.
-func (p *Proposal) Encode() []byte {
-	return codec.Append(make([]byte, 0, 64+len(p.log)+len(p.write)), p)
+// Log holds the logs of all partitions in a database. It is safe for concurrent use.
+type Log interface {
+	// Append stores at most one row per partition, each only if it directly follows its previous row. It returns the
+	// partitions for which that is not the case. After an error other than ErrSessionEnded the outcome is unknown, and
+	// only sending the same rows again can settle it: a row that can be read is not necessarily durable.
+	Append(ctx context.Context, rows []Row) (fenced []int32, err error)
+	// Heads returns the last row of each partition.
+	Heads(ctx context.Context) (map[int32]RowID, error)
+	// Read returns a partition's rows in order, starting with the one that contains the position from. Rows that were
+	// trimmed are missing, so the caller must check the positions.
+	Read(ctx context.Context, partition int32, from int64) iter.Seq2[Row, error]
 }

@@ -17,14 +17,15 @@ orchestration:
     pullPolicy: IfNotPresent
     pullSecrets: []
 
-  # 1, or at least 3. A majority must be available. Every node stores all data.
+  # More than one node needs a database.
   clusterSize: 1
-  # Cannot change after the first start. Use at least one partition per node.
-  partitionCount: 3
-  # The Secret that nodes authenticate each other with. Generated once if no name is given.
-  clusterSecret:
+  # Applies at the first start. The default is 1, or 13 with a database.
+  partitionCount: ""
+  # With a Secret that holds a PostgreSQL URL, the nodes are a Deployment without volumes. Without one, a single node
+  # keeps its data in a volume. To move existing data, see docs/cluster.md.
+  database:
     existingSecret: ""
-    existingSecretKey: secret
+    existingSecretKey: url
 
   # The settings below camunda.security; see docs/security.md.
   security: {}

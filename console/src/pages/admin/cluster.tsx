@@ -1,5 +1,6 @@
+import { useEffect } from 'react'
 import type { ResponseOf } from '../../api/client'
-import { canTransferLeadership, type NodeStatus, transferLeadership, useDiskSpace, useNodes } from '../../api/nodes'
+import { type NodeStatus, transferLeadership, useDiskSpace, useNodes } from '../../api/nodes'
 import { useApi, useCommand } from '../../api/query'
 import { can, serverInfo } from '../../api/server-info'
 import { QueryStatus } from '../../components/query-status'
@@ -17,7 +18,11 @@ export function Cluster() {
   const nodes = useNodes()
   const disk = useDiskSpace()
   const topology = useApi('getTopology')
-  const { data } = topology
+  const { data, refetch } = topology
+  const membership = JSON.stringify(nodes)
+  useEffect(() => {
+    if (membership !== '[]') void refetch()
+  }, [membership, refetch])
   return (
     <AdminSection title="Cluster" scrolls>
       <QueryStatus query={topology} subject="the cluster status" />
@@ -60,8 +65,9 @@ export function Cluster() {
           </dl>
           {can('getUsageMetrics') && <Usage />}
           {serverInfo.hasConsoleRoutes && can('getExportingStatus') && <Exporters />}
+          <LeaderlessPartitions count={data.partitionsCount - data.brokers.flatMap((b) => b.partitions).length} />
           {data.brokers.map((b) => (
-            <Node key={b.nodeId} broker={b} status={nodes.find((n) => n.nodeId === b.nodeId)} />
+            <Node key={b.nodeId} broker={b} nodes={nodes} />
           ))}
         </>
       )}
@@ -104,61 +110,65 @@ function Usage() {
   )
 }
 
-// Node shows a cluster node with its partitions and offers leadership transfers.
-function Node({ broker: b, status: s }: { broker: Broker; status?: NodeStatus }) {
+function LeaderlessPartitions({ count }: { count: number }) {
+  return count > 0 && <p className="error">{plural(count, 'partition')} without a leader</p>
+}
+
+const stateLabels = { ACTIVE: 'Up', DRAINING: 'Draining', UNREACHABLE: 'Unreachable' }
+
+// Node shows a cluster node with the partitions that it leads, and offers to transfer them to other nodes.
+function Node({ broker: b, nodes }: { broker: Broker; nodes: NodeStatus[] }) {
   const transfer = useCommand(
     transferLeadership,
-    ({ partition }) => `Node ${b.nodeId} is now the leader of partition ${partition}.`,
+    ({ node, partition }) => `Node ${node} is now the leader of partition ${partition}.`,
   )
-  const isUnreachable = s ? s.silent : b.partitions.some((p) => p.role === 'inactive')
-  const isLeader = (partition: number, role: string) =>
-    s ? !s.silent && s.partitions.includes(partition) : role === 'leader'
+  const status = nodes.find((n) => n.nodeId === b.nodeId)
+  const state = status?.state ?? (b.partitions.some((p) => p.role === 'inactive') ? 'UNREACHABLE' : 'ACTIVE')
+  const targets = nodes.filter((n) => n !== status && n.state === 'ACTIVE')
   return (
     <div className="card node-card">
       <div className="flex-row node">
         <h2>Node {b.nodeId}</h2>
         <span className="mono faint">{b.host && `${b.host}:${b.port}`}</span>
         <span className="grow" />
-        {s?.here && <span className="muted">serves this page</span>}
-        {s && !isUnreachable && (
-          <span className="muted">{s.behind ? `${plural(s.behind, 'entry', 'entries')} behind` : 'up to date'}</span>
-        )}
-        <span className={`state ${isUnreachable ? 'error' : 'run'}`}>
+        {status?.isLocal && <span className="muted">serves this page</span>}
+        {status && <span className="muted">{status.version}</span>}
+        <span className={`state ${state === 'UNREACHABLE' ? 'error' : 'run'}`}>
           <i />
-          {isUnreachable ? 'Unreachable' : 'Up'}
+          {stateLabels[state]}
         </span>
       </div>
       <table className="grid">
         <thead>
           <tr>
-            <th>Partition</th>
-            <th>Role</th>
+            <th>Leader of partition</th>
             <th>Health</th>
-            {canTransferLeadership() && s && <th />}
+            {targets.length > 0 && <th>Transfer to</th>}
           </tr>
         </thead>
         <tbody>
           {b.partitions.map((p) => (
             <tr key={p.partitionId}>
               <td>{p.partitionId}</td>
-              <td>{isUnreachable ? 'Unreachable' : isLeader(p.partitionId, p.role) ? <b>Leader</b> : 'Follower'}</td>
               <td>
-                <span className={`state ${isUnreachable || p.health !== 'healthy' ? 'error' : 'run'}`}>
+                <span className={`state ${p.health === 'healthy' ? 'run' : 'error'}`}>
                   <i />
-                  {isUnreachable ? 'unknown' : p.health}
+                  {p.role === 'inactive' ? 'unknown' : p.health}
                 </span>
               </td>
-              {canTransferLeadership() && s && (
+              {targets.length > 0 && (
                 <td>
-                  {!isUnreachable && !isLeader(p.partitionId, p.role) && (
+                  {targets.map(({ nodeId }) => (
                     <button
+                      key={nodeId}
                       className="btn small plain"
+                      aria-label={`Transfer partition ${p.partitionId} to node ${nodeId}`}
                       disabled={transfer.isPending}
-                      onClick={() => transfer.mutate({ node: b.nodeId, partition: p.partitionId })}
+                      onClick={() => transfer.mutate({ node: nodeId, partition: p.partitionId })}
                     >
-                      Transfer leadership
+                      Node {nodeId}
                     </button>
-                  )}
+                  ))}
                 </td>
               )}
             </tr>

@@ -17,8 +17,3 @@ helm.sh/chart: tutti-{{ .Chart.Version | replace "+" "_" }}
 {{- define "tutti.image" -}}
 {{- with .Values.orchestration.image }}{{ if .registry }}{{ .registry }}/{{ end }}{{ .repository }}:{{ .tag | default $.Chart.AppVersion }}{{ end }}
 {{- end }}
-
-{{- /* The peer addresses, ordered by node id. */ -}}
-{{- define "tutti.nodes" -}}
-{{- range $i := until (int .Values.orchestration.clusterSize) }}{{ if $i }},{{ end }}{{ include "tutti.name" $ }}-{{ $i }}.{{ include "tutti.name" $ }}-nodes.{{ $.Release.Namespace }}.svc:26502{{ end }}
-{{- end }}

@@ -14,7 +14,7 @@ spec:
     - {name: http, port: {{ $service.httpPort }}, targetPort: http}
     - {name: grpc, port: {{ $service.grpcPort }}, targetPort: grpc}
 ---
-# Headless service for peer discovery, including unready nodes, and for per-node metrics.
+# Headless service for the metrics of each node, including unready ones.
 apiVersion: v1
 kind: Service
 metadata:
@@ -27,5 +27,4 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- include "tutti.selector" . | nindent 4 }}
   ports:
-    - {name: nodes, port: 26502, targetPort: nodes}
     - {name: management, port: {{ $service.managementPort }}, targetPort: management}

@@ -1,0 +1,188 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"sync"
+	"time"
+
+	"github.com/tutti-io/tutti/internal/cluster/partition"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/service"
+)
+
+// WaitApplied blocks until the node's identity data, global listeners and clock include every command acknowledged
+// before the call. Without a database it returns immediately.
+func (c *Cluster) WaitApplied(ctx context.Context) error {
+	if c.member == nil {
+		return nil
+	}
+	heads, err := c.member.heads.Do(ctx)
+	if err != nil {
+		return err
+	}
+	return c.member.follower.waitFor(ctx, heads[1].Last)
+}
+
+// WaitVisible blocks until the read model includes every command that any node acknowledged before the call.
+func (c *Cluster) WaitVisible(ctx context.Context) error {
+	if c.member != nil {
+		return c.member.visibility.waitForAll(ctx)
+	}
+	for _, h := range c.partitions() {
+		if err := c.flush(ctx, h.number, 0); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// WaitKeyVisible is WaitVisible for reading one entity. With a database it waits only for the key's partition and for
+// the definitions in partition 1.
+func (c *Cluster) WaitKeyVisible(ctx context.Context, key int64) error {
+	if c.member == nil {
+		return c.WaitVisible(ctx)
+	}
+	return c.member.visibility.wait(ctx, func(n int32) bool { return n == 1 || n == engine.PartitionOf(key) })
+}
+
+// flush waits until the read model has a local partition's acknowledged batches, and at least those up to position.
+func (c *Cluster) flush(ctx context.Context, number int32, position int64) error {
+	p := c.localPartition(number)
+	if p == nil {
+		return partition.ErrStopped
+	}
+	if err := p.WaitScheduled(ctx); err != nil {
+		return err
+	}
+	return c.store.Wait(ctx, number, max(position, p.Position()))
+}
+
+// visibility provides read-your-writes consistency across nodes. The heads of the logs say what must be visible, so a
+// leader that was fenced cannot cause a stale read. Leaders are called only so that they write without delay.
+type visibility struct {
+	m      *member
+	rounds *service.Coalescer[none]
+}
+
+func newVisibility(m *member) *visibility {
+	v := &visibility{m: m}
+	v.rounds = service.NewCoalescer(m.background, func(ctx context.Context) (none, error) {
+		ctx, cancel := context.WithTimeout(ctx, 3*m.opts.Lease)
+		defer cancel()
+		return none{}, v.wait(ctx, func(int32) bool { return true })
+	})
+	return v
+}
+
+// waitForAll shares a round over all partitions with concurrent searches.
+func (v *visibility) waitForAll(ctx context.Context) error {
+	for {
+		_, err := v.rounds.Do(ctx)
+		if !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil || v.m.Err() != nil {
+			return err
+		}
+	}
+}
+
+// wait blocks until the read model has reached the current heads of the selected partitions.
+func (v *visibility) wait(ctx context.Context, isSelected func(partition int32) bool) error {
+	m := v.m
+	heads, err := m.heads.Do(ctx)
+	if err != nil {
+		return err
+	}
+	missing := projection.Positions{}
+	for number, head := range heads {
+		if isSelected(number) {
+			missing[number] = head.Last
+		}
+	}
+	for v.flushLeaders(ctx, missing); len(missing) > 0; v.flushLeaders(ctx, missing) {
+		projected, err := m.session.Log.Projected(ctx) // a leader is unreachable or missing
+		if err != nil {
+			return err
+		}
+		maps.DeleteFunc(missing, func(number int32, head int64) bool { return projected[number] >= head })
+		if len(missing) > 0 && !m.pause(ctx) {
+			return errors.Join(ctx.Err(), m.Err())
+		}
+	}
+	if err := m.follower.waitFor(ctx, heads[1].Last); err != nil {
+		return err
+	}
+	return m.c.store.Refresh(ctx)
+}
+
+// flushLeaders calls each leader of the missing partitions once, and removes the partitions that are visible then.
+func (v *visibility) flushLeaders(ctx context.Context, missing projection.Positions) {
+	ctx, cancel := context.WithTimeout(ctx, v.m.opts.Lease)
+	defer cancel()
+	byLeader := map[*peer]projection.Positions{} // nil is this node
+	for _, h := range v.m.c.partitions() {
+		if head, isMissing := missing[h.number]; isMissing && h.hasLeader() {
+			leader := h.remote.Load()
+			if byLeader[leader] == nil {
+				byLeader[leader] = projection.Positions{}
+			}
+			byLeader[leader][h.number] = head
+		}
+	}
+	var calls sync.WaitGroup
+	var mu sync.Mutex
+	for leader, heads := range byLeader {
+		calls.Go(func() {
+			if v.flushLeader(ctx, leader, heads) == nil {
+				mu.Lock()
+				defer mu.Unlock()
+				for number := range heads {
+					delete(missing, number)
+				}
+			}
+		})
+	}
+	calls.Wait()
+}
+
+func (v *visibility) flushLeader(ctx context.Context, leader *peer, heads projection.Positions) (err error) {
+	if leader == nil {
+		_, err = v.handleFlush(ctx, v.m.id, heads)
+	} else {
+		_, err = callFlush.send(ctx, leader, heads)
+	}
+	return err
+}
+
+func (v *visibility) handleFlush(ctx context.Context, _ int64, heads projection.Positions) (none, error) {
+	for number, head := range heads {
+		if err := v.m.c.flush(ctx, number, head); err != nil {
+			return none{}, err
+		}
+	}
+	return none{}, nil
+}
+
+// changePollInterval is the delay with which a console learns of the changes on other nodes.
+const changePollInterval = 200 * time.Millisecond
+
+// followChanges copies the other nodes' change feeds while a console is connected to this one.
+func (m *member) followChanges() {
+	seen := projection.Positions{}
+	m.background.Every(changePollInterval, func() {
+		if !m.c.store.IsWatched() {
+			return
+		}
+		for _, p := range m.c.peers() {
+			if changes, err := callChanges.sendWithinLease(m.background.Context(), p, seen); err == nil {
+				m.c.store.ImportChanges(changes)
+				maps.Copy(seen, changes.UpTo)
+			}
+		}
+	})
+}
+
+func (m *member) handleChanges(_ context.Context, _ int64, after projection.Positions) (projection.ChangeSet, error) {
+	return m.c.store.ExportChanges(after), nil
+}

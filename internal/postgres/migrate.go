@@ -1,0 +1,106 @@
+package postgres
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/tutti-io/tutti/internal/postgres/readmodel"
+)
+
+// SchemaVersion must be incremented with every change of MigrationScript. A change must keep the nodes of the previous
+// version working, so that nodes can be upgraded one at a time.
+const SchemaVersion = 1
+
+// featureLevel is the newest level of stored formats and calls between nodes that this version supports. A version that
+// extends them increments it, and uses the additions only once the cluster's level has reached it.
+const featureLevel = 1
+
+//go:embed schema.sql
+var schema string
+
+// lockCluster serializes migrations, joins and changes of the whole cluster. The number is "tutti" in ASCII.
+const lockCluster = "SET LOCAL lock_timeout = '10s';\nSELECT pg_advisory_xact_lock(500186772585);"
+
+// MigrationScript returns the idempotent statements that create or upgrade the schema. They must run in one
+// transaction.
+func MigrationScript() string {
+	return strings.Join([]string{
+		lockCluster,
+		"CREATE SCHEMA IF NOT EXISTS tutti;",
+		strings.Join(readmodel.Schema(), ";\n") + ";",
+		schema,
+		"CREATE TABLE IF NOT EXISTS tutti.schema_version (version integer PRIMARY KEY);",
+		fmt.Sprintf("INSERT INTO tutti.schema_version VALUES (%d) ON CONFLICT DO NOTHING;", SchemaVersion),
+	}, "\n\n")
+}
+
+// Migrate creates or upgrades the schema and returns its previous version, which is 0 for an empty database.
+func (db *DB) Migrate(ctx context.Context) (previous int, err error) {
+	err = db.withClusterLock(ctx, func(tx pgx.Tx) error {
+		previous, err = ensureSchema(ctx, tx, true)
+		return err
+	})
+	return previous, db.explain(err)
+}
+
+// withClusterLock runs do in a transaction that holds lockCluster.
+func (db *DB) withClusterLock(ctx context.Context, do func(pgx.Tx) error) error {
+	return pgx.BeginFunc(ctx, db.general, func(tx pgx.Tx) error {
+		// The transaction id lets the watchdog find this transaction, and fails on a standby.
+		if _, err := tx.Exec(ctx, lockCluster+"SELECT pg_current_xact_id()"); err != nil {
+			return err
+		}
+		return do(tx)
+	})
+}
+
+// ensureSchema returns the version that the schema had, after checking that this program can use the database.
+func ensureSchema(ctx context.Context, tx pgx.Tx, mayMigrate bool) (version int, err error) {
+	if err := checkServer(ctx, tx); err != nil {
+		return 0, err
+	}
+	var exists bool
+	err = tx.QueryRow(ctx,
+		"SELECT count(*) > 0 FROM pg_tables WHERE (schemaname, tablename) = ('tutti', 'schema_version')").Scan(&exists)
+	if exists {
+		err = tx.QueryRow(ctx, "SELECT coalesce(max(version), 0) FROM tutti.schema_version").Scan(&version)
+	}
+	switch {
+	case err != nil:
+	case version > SchemaVersion+1:
+		err = fmt.Errorf("its schema has version %d, which is too new for this program (version %d): upgrade Tutti",
+			version, SchemaVersion)
+	case version >= SchemaVersion:
+	case mayMigrate:
+		_, err = tx.Exec(ctx, MigrationScript())
+	default:
+		err = fmt.Errorf("expected schema version %d, found %d: run tutti database migrate", SchemaVersion, version)
+	}
+	return version, err
+}
+
+// checkServer verifies the version and the settings on which correctness depends.
+func checkServer(ctx context.Context, tx pgx.Tx) error {
+	var version int
+	var encoding, isolation string
+	err := tx.QueryRow(ctx, `SELECT current_setting('server_version_num')::int / 10000,
+		current_setting('server_encoding'), current_setting('default_transaction_isolation')`,
+	).Scan(&version, &encoding, &isolation)
+	switch {
+	case err != nil:
+		return err
+	case version < 15:
+		return fmt.Errorf("expected PostgreSQL 15 or later, found %d", version)
+	case encoding != "UTF8":
+		return fmt.Errorf("expected the encoding UTF8, found %s: create a database with ENCODING 'UTF8'", encoding)
+	case isolation != "read committed":
+		return errors.New("its default_transaction_isolation is '" + isolation +
+			"': set it to 'read committed' for Tutti's user with ALTER ROLE")
+	}
+	return nil
+}
