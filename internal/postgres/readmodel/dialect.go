@@ -1,6 +1,7 @@
 package readmodel
 
 import (
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -60,4 +61,16 @@ func translate(query string) string {
 		b.WriteString(part)
 	}
 	return b.String()
+}
+
+// needsNestedLoops reports whether a statement fixes both an index and the join order. The query builder does that
+// where it knows that few rows are read, which PostgreSQL cannot estimate.
+func needsNestedLoops(query string) bool {
+	return strings.Contains(query, sqlite.UseIndex("")) && strings.Contains(query, "CROSS JOIN ")
+}
+
+// forceNestedLoops returns the statement that disables or enables the other join methods within a transaction.
+func forceNestedLoops(isForced bool) string {
+	return fmt.Sprintf("SELECT set_config('enable_hashjoin', '%t', true), set_config('enable_mergejoin', '%[1]t', true)",
+		!isForced)
 }

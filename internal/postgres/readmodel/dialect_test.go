@@ -12,7 +12,8 @@ import (
 )
 
 func stringsOf(parts ...string) *rapid.Generator[string] {
-	return rapid.Map(rapid.SliceOfN(rapid.SampledFrom(parts), 0, 4), func(s []string) string { return strings.Join(s, "") })
+	return rapid.Map(rapid.SliceOfN(rapid.SampledFrom(parts), 0, 4),
+		func(s []string) string { return strings.Join(s, "") })
 }
 
 func TestEscapingIsReversibleAndKeepsTheOrder(t *testing.T) {

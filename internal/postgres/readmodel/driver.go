@@ -33,11 +33,12 @@ func (c *connector) Driver() driver.Driver                        { return c }
 // session implements driver.Conn and driver.Tx. It holds a connection only during a transaction or a single query.
 type session struct {
 	*connector
-	conn      *pgxpool.Conn
-	txContext context.Context // nil outside of an explicit transaction
-	batch     pgconn.Batch    // the statements that have not been sent
-	batchSize int
-	err       error // the failure that aborted the transaction
+	conn            *pgxpool.Conn
+	txContext       context.Context // nil outside of an explicit transaction
+	batch           pgconn.Batch    // the statements that have not been sent
+	batchSize       int
+	usesNestedLoops bool
+	err             error // the failure that aborted the transaction
 }
 
 func (s *session) Close() error { return nil }
@@ -94,6 +95,10 @@ func (s *session) ExecContext(_ context.Context, query string, args []driver.Nam
 func (s *session) QueryContext(ctx context.Context, query string, args []driver.NamedValue) (driver.Rows, error) {
 	if s.txContext == nil {
 		s.enqueueSetup(ctx) // the statements of a batch form an implicit transaction
+	}
+	if needsNestedLoops(query) != s.usesNestedLoops {
+		s.usesNestedLoops = !s.usesNestedLoops
+		s.enqueue(forceNestedLoops(s.usesNestedLoops), nil)
 	}
 	s.enqueue(translate(query), args)
 	results, err := s.send(ctx)

@@ -79,7 +79,8 @@ func TestStaleDictionaryRevealsNothing(t *testing.T) {
 	writer, readers := connect(t, url, 2), readmodeltest.Pool(t, url)
 	writer.write(2, 1, instance(instanceKey(2, 1), definition(1), "ACTIVE")...)
 	metadata := readmodeltest.Pool(t, url)
-	reader := openNode(t, projection.Options{Backend: readmodel.New(readmodel.Options{Writer: metadata, Readers: readers})})
+	backend := readmodel.New(readmodel.Options{Writer: metadata, Readers: readers})
+	reader := openNode(t, projection.Options{Backend: backend})
 	access := search.FullAccess()
 	access.Tenants = search.IDSet{Some: []string{"", "t1"}} // covers every process that the reader knows
 	restricted := search.NewReader(reader.Store, time.Minute).For(access)

@@ -699,6 +699,29 @@ func TestDeleteExpiredRemovesChildInstances(t *testing.T) {
 	}
 }
 
+func TestDeleteExpiredBoundsTheRowsOfAStep(t *testing.T) {
+	s := open(t, Options{})
+	var records []record.Record
+	for key := int64(1); key <= 3; key++ {
+		records = append(records, &record.ProcessInstance{Key: key, RootKey: key, EndedAt: key})
+	}
+	for i := range int64(elementsPerStep + 1) {
+		records = append(records, &record.ElementInstance{Key: 10 + i, ProcessInstance: 1})
+	}
+	feed(t, s, 1, 1, records...)
+	wait(t, s, 1, 1)
+	for _, want := range []int{1, 2} { // the large instance is deleted alone
+		var removed int
+		err := s.maintain(t.Context(), func(ctx context.Context, w *writer, acquired []int64) (err error) {
+			removed, err = w.deleteExpired(ctx, 4, acquired)
+			return err
+		})
+		if err != nil || removed != want {
+			t.Errorf("removed %d, %v; want %d", removed, err, want)
+		}
+	}
+}
+
 func TestDeleteExpiredReleasesFreePages(t *testing.T) {
 	requireSQLite(t)
 	s := open(t, Options{Dir: t.TempDir()})

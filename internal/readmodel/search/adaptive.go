@@ -229,7 +229,7 @@ func (a *adaptiveSearch[T]) total() (int64, error) {
 	}
 	if len(a.filters) == 1 && candidates.where.sql == "" {
 		if a.entity.hasOwnerIndex {
-			return a.number(countUpTo(concat("SELECT DISTINCT ", first.instanceKeys()), MaxTotal+1))
+			return a.countDistinct(first.instanceKeys(), MaxTotal+1)
 		}
 		return a.countByLookup(first)
 	}
@@ -280,5 +280,24 @@ func (a *adaptiveSearch[T]) countByLookup(f *indexedFilter) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
+	if src.hasDuplicates {
+		return a.countDistinct(concat("t.key AS k FROM "+src.from, src.where), MaxTotal+1)
+	}
 	return a.number(countUpTo(src.selectAll(), MaxTotal+1))
+}
+
+// countDistinct counts the distinct values of k up to limit. keys continues a SELECT with that column. PostgreSQL's
+// DISTINCT reads its whole input before a limit applies, so there the input is limited instead.
+func (s *snapshot) countDistinct(keys statement, limit int64) (int64, error) {
+	if !s.reader.store.IsShared() {
+		return s.number(countUpTo(concat("SELECT DISTINCT ", keys), limit))
+	}
+	for sample := limit + limit/8; ; sample *= 4 {
+		var rows, distinct int64
+		query := concat("SELECT count(*), count(DISTINCT k) FROM (SELECT ", keys, " LIMIT ", sample, ") q")
+		err := s.firstRow(query.sql, query.args, func(scan func(...any) error) error { return scan(&rows, &distinct) })
+		if err != nil || rows < sample || distinct >= limit {
+			return min(distinct, limit), err
+		}
+	}
 }

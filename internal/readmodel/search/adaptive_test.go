@@ -121,6 +121,17 @@ func TestDefinitionOrderAgainstBruteForce(t *testing.T) {
 	}
 }
 
+func TestCountDistinctReadsPastDuplicates(t *testing.T) {
+	var records []record.Record
+	for i := range int64(50) { // ten variables in each of five instances
+		records = append(records, &record.Variable{Key: i + 1, ProcessInstance: 100 + i/10})
+	}
+	s := &snapshot{ctx: t.Context(), reader: project(t, records...).reader}
+	for limit, want := range map[int64]int64{3: 3, 6: 5} {
+		expect(t, want)(s.countDistinct(statement{sql: "process_instance AS k FROM variable"}, limit))
+	}
+}
+
 // onRowVisited is called by the SQL function visit_row.
 var onRowVisited func()
 

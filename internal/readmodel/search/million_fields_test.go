@@ -96,6 +96,9 @@ func BenchmarkMillionDerived(b *testing.B) {
 // a new column is measured automatically. A search that is reported as stopped has used more than fieldBudget.
 func BenchmarkMillionFields(b *testing.B) {
 	v := millionReader(b, time.Minute).For(FullAccess())
+	if v.reader.store.IsShared() {
+		b.Skip("fieldBudget cannot limit the CPU time of a database server")
+	}
 	for _, e := range []interface{ benchmarkFields(*testing.B, *View) }{
 		processInstances, elementInstances, variables, jobs, userTasks, incidents, messageSubscriptions, correlations,
 		decisionInstances, audits, batchItems, batchOperations, processDefinitions, decisionDefinitions,

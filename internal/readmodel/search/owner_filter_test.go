@@ -2,9 +2,11 @@ package search
 
 import (
 	"context"
+	"errors"
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
 func TestOwnerFilterCombinesConditions(t *testing.T) {
@@ -81,4 +83,19 @@ func TestOwnerFilterCombinesConditions(t *testing.T) {
 			}
 		}
 	}
+}
+
+// The caller may read every process that exists when the search is planned.
+func TestProcessAddedAfterPlanningStaysHidden(t *testing.T) {
+	access := FullAccess()
+	access.Tenants = IDSet{Some: []string{"a"}}
+	v := project(t, &record.ProcessInstance{Key: 1, TenantID: "a"}).reader.For(access)
+	count, err := processInstances.countStatement(v.newPlanContext(), Query{}, nil)
+	added := projection.Batch{Partition: 1, Position: 2,
+		Records: []record.Record{&record.ProcessInstance{Key: 2, TenantID: "b"}}}
+	if err := errors.Join(err, v.reader.store.Feed(added), v.reader.store.Wait(t.Context(), 1, 2)); err != nil {
+		t.Fatal(err)
+	}
+	s := &snapshot{ctx: t.Context(), reader: v.reader}
+	expect(t, int64(1))(s.number(count))
 }
