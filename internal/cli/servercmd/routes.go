@@ -28,9 +28,11 @@ func withExtraRoutes(
 		mux.Handle(mcp.ProcessesPath, rest.Protect(allowedHosts(cfg), mcp.NewProcessesHandler(api, build.Version)))
 	}
 	return rest.StripPhysicalTenant(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if _, pattern := mux.Handler(r); pattern != "" {
-			mux.ServeHTTP(w, r)
-			return
+		if !strings.HasPrefix(r.URL.Path, rest.Base+"/") { // a lookup that fails is slow
+			if _, pattern := mux.Handler(r); pattern != "" {
+				mux.ServeHTTP(w, r)
+				return
+			}
 		}
 		api.ServeHTTP(w, r)
 	}))
