@@ -44,6 +44,7 @@ type testCluster struct {
 type testPartition struct {
 	number int32
 	kv     *state.Memory
+	cache  *state.Cache // optional
 	engine *engine.Engine
 }
 
@@ -108,10 +109,18 @@ func (tc *testCluster) send(partition int32, cmds ...engine.Command) []uint64 {
 	return ids
 }
 
+// cachedState returns the state for a transaction that writes.
+func (p *testPartition) cachedState() *state.Tx {
+	if p.cache == nil {
+		return p.state()
+	}
+	return state.NewTx(p.cache.Wrap(p.kv), p.number)
+}
+
 // transact runs work in a transaction and retries it after panics, as a real partition does.
 func (tc *testCluster) transact(p *testPartition, work func(*engine.Tx)) {
 	if p.engine.Tuning().BeforeStep == nil {
-		tx := p.engine.Begin(p.state(), tc.now)
+		tx := p.engine.Begin(p.cachedState(), tc.now)
 		work(tx)
 		tc.applyOutcome(p, tx.End())
 		return
@@ -121,7 +130,7 @@ func (tc *testCluster) transact(p *testPartition, work func(*engine.Tx)) {
 		var tx *engine.Tx
 		out, cause := func() (out *engine.Outcome, cause any) {
 			defer func() { cause = recover() }()
-			tx = p.engine.Begin(p.state(), tc.now)
+			tx = p.engine.Begin(p.cachedState(), tc.now)
 			attempts.Prepare(tx)
 			work(tx)
 			return tx.End(), nil
@@ -135,6 +144,9 @@ func (tc *testCluster) transact(p *testPartition, work func(*engine.Tx)) {
 		tc.panics++
 		p.kv = before.Clone()
 		p.engine.ResetCaches()
+		if p.cache != nil {
+			p.cache.Reset()
+		}
 		if !attempts.RecordPanic(tx) {
 			panic(cause)
 		}

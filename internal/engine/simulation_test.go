@@ -94,12 +94,18 @@ func TestSimulation(t *testing.T) {
 	}
 }
 
-// TestSimulationIsDeterministic runs each seed twice and compares the records byte for byte.
+// TestSimulationIsDeterministic runs each seed twice and compares the records byte for byte. Only the first run has
+// a state cache.
 func TestSimulationIsDeterministic(t *testing.T) {
 	for seed := uint64(1); seed <= 10; seed++ {
 		var sums [2]string
 		for i := range sums {
 			s := newSimulation(seed)
+			if i == 1 {
+				for _, p := range s.cluster.partitions {
+					p.cache = nil
+				}
+			}
 			hash := sha256.New()
 			s.cluster.onRecord = func(r record.Record) { hash.Write(codec.Encode(r)) }
 			s.run()
@@ -141,6 +147,7 @@ func newSimulation(seed uint64) *simulation {
 	s.cluster.duplicate = r.IntN(3) == 0
 	limit := []int{1, 2, 5, 20, engine.MaxCommandSteps}[r.IntN(5)]
 	for _, p := range s.cluster.partitions {
+		p.cache = state.NewCache([]int{4 << 10, 1 << 20}[seed/2%2])
 		p.engine.Tuning().StepLimit, p.engine.Tuning().InlineLimit, p.engine.Tuning().ScanChunk = limit,
 			[]int{1, 3, engine.MaxInlineInstances}[seed%3], []int{1, 2, engine.MaxChunk}[seed/3%3]
 	}
