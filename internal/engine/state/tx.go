@@ -118,6 +118,7 @@ type Tx struct {
 	partition uint16
 	key       []byte // scratch for keys
 	value     []byte // scratch for values
+	codec     codec.Reusable
 	writes    int
 }
 
@@ -171,7 +172,11 @@ func lastKey(k []byte) int64 { return keyAt(k, len(k)-8) }
 // get reads the entity at key into v.
 func (tx *Tx) get(key []byte, v codec.Fields) bool {
 	tx.key = key[:0]
-	return tx.kv.Get(key, func(value []byte) { mustDecode(value, v) })
+	return tx.kv.Get(key, func(value []byte) {
+		if err := tx.codec.Decode(value, v); err != nil {
+			panic(err)
+		}
+	})
 }
 
 func (tx *Tx) has(key []byte) bool {
@@ -182,7 +187,7 @@ func (tx *Tx) has(key []byte) bool {
 func (tx *Tx) put(key []byte, v codec.Fields) {
 	tx.writes++
 	tx.key = key[:0]
-	tx.value = codec.Append(tx.value[:0], v)
+	tx.value = tx.codec.Append(tx.value[:0], v)
 	tx.kv.Set(key, tx.value)
 }
 

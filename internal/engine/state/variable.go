@@ -67,7 +67,7 @@ func (tx *Tx) EachVariable(scope int64, visit func(name string, v *Variable) boo
 	var v Variable
 	tx.scan(tx.variableKey(scope, ""), func(k, value []byte) bool {
 		v = Variable{}
-		if err := codec.DecodeBorrowed(value, &v); err != nil {
+		if err := tx.codec.DecodeBorrowed(value, &v); err != nil {
 			panic(err)
 		}
 		return visit(string(k[groupIDLength:]), &v)

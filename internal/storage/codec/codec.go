@@ -18,7 +18,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 )
 
 // ErrCorrupt is wrapped by all errors from Decode.
@@ -38,20 +37,16 @@ type Codec struct {
 }
 
 // Append appends the encoding of v to dst and returns the extended slice.
-func Append(dst []byte, v Fields) []byte {
-	c := codecs.Get().(*Codec)
-	defer c.release()
-	c.buf = dst
-	v.Fields(c)
-	return c.buf
-}
+func Append(dst []byte, v Fields) []byte { return new(Reusable).Append(dst, v) }
 
-// codecs avoids an allocation per value: a Codec escapes to the heap through the Fields interface.
-var codecs = sync.Pool{New: func() any { return new(Codec) }}
+// Reusable encodes and decodes values one after another, without allocating a Codec for each.
+type Reusable struct{ codec Codec }
 
-func (c *Codec) release() {
-	*c = Codec{}
-	codecs.Put(c)
+// Append is like the function Append.
+func (r *Reusable) Append(dst []byte, v Fields) []byte {
+	r.codec = Codec{buf: dst}
+	v.Fields(&r.codec)
+	return r.codec.buf
 }
 
 // Encode returns the encoding of v.
@@ -66,15 +61,17 @@ func EncodeRewritten(v Fields, rewrite func(nested []byte) []byte) []byte {
 }
 
 // Decode decodes data into v. v does not retain references to data.
-func Decode(data []byte, v Fields) error { return decode(data, v, false) }
+func Decode(data []byte, v Fields) error { return new(Reusable).Decode(data, v) }
+
+// Decode is like the function Decode.
+func (r *Reusable) Decode(data []byte, v Fields) error { return r.decode(data, v, false) }
 
 // DecodeBorrowed is like Decode, but byte slices in v may point into data.
-func DecodeBorrowed(data []byte, v Fields) error { return decode(data, v, true) }
+func (r *Reusable) DecodeBorrowed(data []byte, v Fields) error { return r.decode(data, v, true) }
 
-func decode(data []byte, v Fields, borrows bool) error {
-	c := codecs.Get().(*Codec)
-	defer c.release()
-	c.buf, c.reading, c.borrows = data, true, borrows
+func (r *Reusable) decode(data []byte, v Fields, borrows bool) error {
+	c := &r.codec
+	*c = Codec{buf: data, reading: true, borrows: borrows}
 	v.Fields(c)
 	if c.err != nil {
 		return fmt.Errorf("%w: %v at byte %d of %d", ErrCorrupt, c.err, c.off, len(data))
