@@ -52,6 +52,7 @@ sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512
 // broker is a single Kafka node. Its secure address requires TLS, a client certificate and SASL as tutti:right.
 type broker struct {
 	*process
+	owner                  testing.TB // a restarted broker must outlive the subtest that restarts it
 	address, secureAddress string
 	keyPair                string // PEM file with the key and the self-signed certificate of both broker and clients
 	properties             string
@@ -68,7 +69,7 @@ func startBroker(t testing.TB) *broker {
 	if _, err := exec.LookPath("java"); err != nil || len(jars) == 0 {
 		t.Skip("SKIPPED: Kafka needs Java and make test-servers")
 	}
-	b := &broker{keyPair: writeKeyPair(t)}
+	b := &broker{owner: t, keyPair: writeKeyPair(t)}
 	for range 5 {
 		// The ports must survive a restart, so they are below the range that the kernel assigns to other sockets.
 		port := 10_000 + rand.IntN(15_000)
@@ -81,7 +82,7 @@ func startBroker(t testing.TB) *broker {
 		if out, err := exec.Command(format[0], format[1:]...).CombinedOutput(); err != nil {
 			t.Fatalf("format Kafka's storage: %v\n%s", err, out)
 		}
-		if b.tryStart(t) {
+		if b.tryStart() {
 			return b
 		}
 	}
@@ -90,11 +91,11 @@ func startBroker(t testing.TB) *broker {
 }
 
 // tryStart starts the broker, and returns false if one of its ports is in use.
-func (b *broker) tryStart(t testing.TB) bool {
+func (b *broker) tryStart() bool {
 	var ready []string
-	b.process, ready = startProcess(t, "Kafka Server started", javaCommand("kafka.Kafka", b.properties)...)
+	b.process, ready = startProcess(b.owner, "Kafka Server started", javaCommand("kafka.Kafka", b.properties)...)
 	if ready == nil && !strings.Contains(b.output(), "BindException") {
-		t.Fatal("Kafka exited")
+		b.owner.Fatal("Kafka exited")
 	}
 	return ready != nil
 }

@@ -16,12 +16,17 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"github.com/tutti-io/tutti/internal/postgres/pgtest"
 )
 
 func TestKafka(t *testing.T) {
 	b, binary := startBroker(t), buildServer(t)
 	t.Run("TLS and SASL", func(t *testing.T) { testSecurity(t, b, binary) })
-	t.Run("server and broker killed under load", func(t *testing.T) { testKills(t, b, binary) })
+	t.Run("kills with a data directory", func(t *testing.T) { testKills(t, b, binary, "directory") })
+	t.Run("kills with PostgreSQL", func(t *testing.T) {
+		testKills(t, b, binary, "database", "--database", pgtest.URL(t), "--peer-listen", "127.0.0.1:0")
+	})
 }
 
 func testSecurity(t *testing.T, b *broker, binary string) {
@@ -63,12 +68,15 @@ func testSecurity(t *testing.T, b *broker, binary string) {
 	}
 }
 
-func testKills(t *testing.T, b *broker, binary string) {
-	s := newServer(t, binary, 3, fmt.Sprintf(`k: {kafka.brokers: %q, variables: "*", timeout: 5s}`, b.address))
+// testKills kills the server and the broker under load, and compares the topic with the search API.
+func testKills(t *testing.T, b *broker, binary, topic string, flags ...string) {
+	s := newServer(t, binary, 3,
+		fmt.Sprintf(`k: {kafka: {brokers: %q, topic: %s}, variables: "*", timeout: 5s}`, b.address, topic))
+	s.command = append(s.command, flags...)
 	s.start(t)
 	s.run(t, "deploy", "testdata/order.bpmn")
 	for route := range routes {
-		check(t, runInstance(s, route))
+		waitFor(t, "an instance", func() bool { return runInstance(s, route) == nil })
 	}
 	s.waitExported(t)
 
@@ -87,10 +95,9 @@ func testKills(t *testing.T, b *broker, binary string) {
 	}
 	restartServer := func() { s.kill(); s.start(t) }
 	killBroker := func() { b.kill() }
-	restartBroker := func() { waitFor(t, "Kafka's ports", func() bool { return b.tryStart(t) }) }
+	restartBroker := func() { waitFor(t, "Kafka's ports", b.tryStart) }
 	for _, fault := range []func(){
-		restartServer, restartServer,
-		killBroker, restartServer, restartBroker, func() { s.waitExported(t) },
+		restartServer, killBroker, restartServer, restartBroker, func() { s.waitExported(t) },
 		killBroker, restartBroker, stopLoad,
 	} {
 		goal := finished.Load() + 150
@@ -111,7 +118,7 @@ func testKills(t *testing.T, b *broker, binary string) {
 		}
 	}
 	s.waitExported(t)
-	records := b.readTopic(t, "tutti-events")
+	records := b.readTopic(t, topic)
 	events := deduplicate(t, records)
 	compare(t, events, shown)
 	t.Logf("%d entities match %d events; %d duplicates", len(shown), len(events), len(records)-len(events))

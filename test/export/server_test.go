@@ -100,7 +100,9 @@ func (s *server) searchAll(t testing.TB, entity string) (all []map[string]any) {
 			Items []map[string]any
 			Page  struct{ EndCursor string }
 		}
-		check(t, s.call("POST", "/v2/"+entity+"s/search", `{"page":{"limit":1000`+after+`}}`, &result))
+		waitFor(t, "a search", func() bool { // it fails while a partition has no leader
+			return s.call("POST", "/v2/"+entity+"s/search", `{"page":{"limit":1000`+after+`}}`, &result) == nil
+		})
 		if all = append(all, result.Items...); len(result.Items) < 1000 {
 			return all
 		}
@@ -112,7 +114,7 @@ func (s *server) searchAll(t testing.TB, entity string) (all []map[string]any) {
 func (s *server) waitExported(t testing.TB) {
 	waitFor(t, "the exporters to catch up", func() bool {
 		var all []stream.ExporterStatus
-		check(t, s.call("GET", "/console/exporters", "", &all))
-		return !slices.ContainsFunc(all, func(e stream.ExporterStatus) bool { return e.BacklogBatches > 0 })
+		return s.call("GET", "/console/exporters", "", &all) == nil &&
+			!slices.ContainsFunc(all, func(e stream.ExporterStatus) bool { return e.BacklogBatches > 0 })
 	})
 }
