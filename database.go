@@ -105,6 +105,9 @@ func (c *Cluster) rejoinLoop() {
 	}
 }
 
+// SharedSetupKey returns a key for [Cluster.SetSetupKey] that is the same on all nodes, or "" without a database.
+func (c *Cluster) SharedSetupKey() string { return c.node().SharedSetupKey() }
+
 // sharedDatabase implements maintenance.Database across generations.
 type sharedDatabase struct{ c *Cluster }
 

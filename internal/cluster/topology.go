@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster/database"
+	"github.com/tutti-io/tutti/internal/engine"
 )
 
 // ErrSingleNode is returned by MovePartition without a database.
@@ -138,5 +139,19 @@ func (m *member) awaitMoves(ctx context.Context, isDone func() bool) error {
 		return errors.New("the transfer has not finished in time and continues in the background")
 	}
 	m.refreshPeers(ctx)
+	for _, h := range m.c.partitions() { // a node has the lease a moment before it serves the partition
+		if err := h.awaitLeader(ctx); err != nil {
+			return err
+		}
+	}
 	return nil
+}
+
+// awaitLeader blocks until the partition executes commands.
+func (h *partitionHandle) awaitLeader(ctx context.Context) error {
+	if h.c.isRecovering.Load() {
+		return nil
+	}
+	_, err := h.Do(ctx, engine.Caller{}, &engine.Tick{})
+	return err
 }

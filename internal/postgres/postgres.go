@@ -74,9 +74,9 @@ func Open(o Options) (*DB, error) {
 func parseURL(url string) (*pgxpool.Config, error) {
 	config, err := pgxpool.ParseConfig(url)
 	scheme, rest, _ := strings.Cut(url, "://")
-	end := strings.IndexAny(rest, "/?#")
+	end := strings.IndexAny(rest, "/?#@")
 	// With an unescaped separator in the password, a part of it would be taken for the host or database and logged.
-	if err != nil || scheme != "postgres" && scheme != "postgresql" || end >= 0 && strings.Contains(rest[end:], "@") {
+	if err != nil || scheme != "postgres" && scheme != "postgresql" || end >= 0 && strings.Contains(rest[end+1:], "@") {
 		return nil, errors.New("invalid database URL: expected postgres://USER:PASSWORD@HOST:PORT/DATABASE with " +
 			"special characters percent-encoded, valid parameters and readable certificate files")
 	}

@@ -30,9 +30,11 @@ var layers = [][]string{
 	{"internal/readmodel/search", "internal/storage/datadir", "internal/postgres/readmodel"},
 	{"internal/cluster/database"},
 	{"internal/cluster", "internal/postgres"},
+	{"internal/clustertest"},
 	{"internal/gateway/rest", "internal/gateway/console", "internal/gateway/grpc", "internal/gateway/mcp",
 		"internal/gateway/docsite"},
 	{"", "internal/exporter"}, // "" is package tutti, which must not link the Kafka client
+	{"internal/clustertest/servertest"},
 	{"tuttitest", "internal/cli/bench", "internal/cli/demo", "test/install", "test/cli", "test/clients", "test/crash",
 		"test/export", "test/packaging", "test/upgrade"},
 	{"internal/cli"},

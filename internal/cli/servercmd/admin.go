@@ -76,7 +76,7 @@ func (s *server) bootstrapWithRetry(ctx context.Context) error {
 // issueSetupKey requires a random key for creating the first administrator, so that the first visitor cannot claim the
 // cluster. The key is stored so that the setup link survives restarts.
 func (s *server) issueSetupKey() error {
-	key := rand.Text()
+	key := cmp.Or(s.cluster.SharedSetupKey(), rand.Text())
 	if s.cfg.Data == config.InMemory {
 		if s.cfg.LogFormat != "text" {
 			return errors.New(
@@ -88,7 +88,7 @@ func (s *server) issueSetupKey() error {
 		file := filepath.Join(s.cfg.Data, setupKeyFile)
 		stored, err := os.ReadFile(file)
 		switch {
-		case err == nil && len(strings.TrimSpace(string(stored))) >= len(key):
+		case err == nil && s.database == nil && len(strings.TrimSpace(string(stored))) >= len(key):
 			key = strings.TrimSpace(string(stored))
 		case err != nil && !errors.Is(err, os.ErrNotExist):
 			return fmt.Errorf("reading the setup key: %w", err)

@@ -18,8 +18,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/tutti-io/tutti/internal/cli/clientcmd"
 	"github.com/tutti-io/tutti/internal/cli/bench"
+	"github.com/tutti-io/tutti/internal/cli/clientcmd"
+	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
@@ -31,6 +32,11 @@ func startTestServer(t *testing.T, change func(*config.Config)) (*server, string
 	cfg.Data, cfg.Listen, cfg.Management = config.InMemory, "127.0.0.1:0", "127.0.0.1:0"
 	if change != nil {
 		change(&cfg)
+	}
+	if clustertest.UsesDatabase() && cfg.Database == "" {
+		cfg.TestEndpoints = cfg.TestEndpoints || cfg.Data == config.InMemory
+		cfg.Database = clustertest.URL(t, strings.TrimPrefix(cfg.Data, config.InMemory))
+		cfg.Data, cfg.Partitions, cfg.Lease = t.TempDir(), max(cfg.Partitions, 1), clustertest.Lease
 	}
 	s, err := startServer(t.Context(), testBuild, cfg, new(slog.LevelVar))
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti"
+	"github.com/tutti-io/tutti/internal/clustertest/servertest"
 )
 
 // testServer is a cluster with authentication enabled.
@@ -26,7 +27,7 @@ const password = "long-enough-1"
 
 func openProtected(t *testing.T) testServer {
 	t.Helper()
-	cluster, err := tutti.Open(tutti.Options{Protected: true})
+	cluster, err := servertest.Open(t, tutti.Options{Protected: true})
 	if err != nil {
 		t.Fatal(err)
 	}

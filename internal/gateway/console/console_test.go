@@ -13,11 +13,12 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti"
+	"github.com/tutti-io/tutti/internal/clustertest/servertest"
 )
 
 func open(t *testing.T) (*tutti.Cluster, string) {
 	t.Helper()
-	cluster, err := tutti.Open(tutti.Options{Version: "7.1"})
+	cluster, err := servertest.Open(t, tutti.Options{Version: "7.1"})
 	if err != nil {
 		t.Fatal(err)
 	}

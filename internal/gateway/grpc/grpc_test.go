@@ -20,6 +20,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/tutti-io/tutti"
+	"github.com/tutti-io/tutti/internal/clustertest/servertest"
 	gateway "github.com/tutti-io/tutti/internal/gateway/grpc"
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 )
@@ -39,7 +40,7 @@ func open(t testing.TB, o tutti.Options) *testServer {
 
 func openWith(t testing.TB, o tutti.Options, g gateway.Options) *testServer {
 	t.Helper()
-	cluster, err := tutti.Open(o)
+	cluster, err := servertest.Open(t, o)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/tutti-io/tutti"
+	"github.com/tutti-io/tutti/internal/clustertest/servertest"
 	gateway "github.com/tutti-io/tutti/internal/gateway/mcp"
 )
 
@@ -37,7 +38,7 @@ func (l basicAuthTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 
 func open(t *testing.T, o tutti.Options, username string) *testClient {
 	t.Helper()
-	cluster, err := tutti.Open(o)
+	cluster, err := servertest.Open(t, o)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
@@ -32,7 +33,32 @@ type testServer struct {
 	client    *http.Client
 }
 
+// open starts a cluster in the mode that package clustertest selects.
 func open(t testing.TB, co cluster.Options, o APIOptions) *testServer {
+	t.Helper()
+	if !clustertest.UsesDatabase() {
+		return openNode(t, co, o)
+	}
+	return openNodes(t, 2, co, o)[1]
+}
+
+// openNodes starts a balanced cluster on PostgreSQL.
+func openNodes(t testing.TB, count int, co cluster.Options, o APIOptions) (servers []*testServer) {
+	t.Helper()
+	url := clustertest.URL(t, co.Dir)
+	for range count {
+		co.Dir, co.Partitions, co.Database = t.TempDir(), max(co.Partitions, 1), clustertest.Database(t, url)
+		s := openNode(t, co, o)
+		if err := s.cluster.Rebalance(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		servers = append(servers, s)
+	}
+	return servers
+}
+
+// openNode starts one node. Tests that are specific to a single node call it instead of open.
+func openNode(t testing.TB, co cluster.Options, o APIOptions) *testServer {
 	t.Helper()
 	c, err := cluster.Open(co)
 	if err != nil {

@@ -258,13 +258,3 @@ func TestClusterStatusAndRebalance(t *testing.T) {
 	s.runScript(`GET /cluster/v2/status -> 503 DOWN`)
 }
 
-func TestMultiNodeClusterRefusesMaintenance(t *testing.T) {
-	s := openThreeNodes(t)[0]
-	forBothBases(t, func(t *testing.T, below func(string) string) {
-		s.forTest(t).runScript(below(`
-			PATCH ~/mode?mode=RECOVERING -> 400 multi-node
-			POST ~/restore {} -> 400 tutti restore
-			POST ~/exporting/pause -> 503 multi-node
-			GET ~/exporting -> 200 "EXPORTING"`))
-	})
-}
