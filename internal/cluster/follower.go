@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/service"
@@ -78,7 +79,7 @@ func (f *follower) catchUp(ctx context.Context) (err error) {
 	defer cancel()
 	startedAt := time.Now()
 	replayed, err := r.CatchUp(ctx)
-	readErr := r.View(func(tx *state.Tx) { f.publish(tx, replayed.ChangesIdentity) })
+	readErr := r.View(func(tx *state.Tx) { f.publish(tx, replayed) })
 	if err = errors.Join(err, readErr); readErr != nil || errors.Is(err, journal.ErrLogGap) {
 		f.m.end(fmt.Errorf("%w: cannot follow partition 1: %w", journal.ErrSessionEnded, err))
 	}
@@ -90,17 +91,35 @@ func (f *follower) catchUp(ctx context.Context) (err error) {
 }
 
 // publish updates what the node keeps of partition 1 in memory.
-func (f *follower) publish(tx *state.Tx, changesIdentity bool) {
+func (f *follower) publish(tx *state.Tx, replayed journal.Replayed) {
 	c, meta := f.m.c, tx.Meta()
-	if changesIdentity || c.Directory() == nil {
-		c.directory.Store(engine.ReadDirectory(tx))
-	}
+	directory := updateDirectory(c.Directory(), tx, replayed)
+	changesIdentity := c.directory.Swap(directory) != directory
 	c.routing.Store(new(cmp.Or(meta.Routing, f.m.initialRouting())))
 	if changesIdentity || meta.Clock != f.meta.Clock || meta.ClockPinned != f.meta.ClockPinned ||
 		meta.Routing != f.meta.Routing {
 		f.changes.Add(1)
 	}
 	f.meta = meta
+}
+
+// updateDirectory applies the replayed changes to a directory, which may be nil, or else reads all of it from tx.
+func updateDirectory(directory *identity.Directory, tx *state.Tx, replayed journal.Replayed) *identity.Directory {
+	if directory == nil || replayed.IsIncomplete {
+		return engine.ReadDirectory(tx)
+	}
+	var changes []identity.Change
+	for _, row := range replayed.IdentityChanges {
+		entry, err := identity.DecodeRow(row.ID, row.Value)
+		if err != nil {
+			return engine.ReadDirectory(tx) // reports the corruption
+		}
+		changes = append(changes, identity.Change{Entry: entry, Deleted: row.Deleted})
+	}
+	if len(changes) == 0 {
+		return directory
+	}
+	return directory.With(changes...)
 }
 
 // initialRouting returns the routing of a partition whose log is still empty.

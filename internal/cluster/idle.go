@@ -37,11 +37,24 @@ func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
 			}
 			positions = append(positions, position)
 		}
-		if tasks == c.tasks.started.Load() && (len(c.partitions()) == 1 || slices.Equal(positions, before)) {
+		if c.member != nil && c.member.isSearchingBatchItems(ctx) {
+			service.Sleep(ctx, pollInterval)
+			continue
+		}
+		if tasks == c.tasks.started.Load() && (len(positions) == 1 && c.member == nil || slices.Equal(positions, before)) {
 			return idle, nil
 		}
 		before = positions
 	}
+}
+
+// isSearchingBatchItems reports whether a task on any node may still be adding items to a batch operation.
+func (m *member) isSearchingBatchItems(ctx context.Context) bool {
+	if m.c.WaitApplied(ctx) != nil {
+		return true
+	}
+	pending, err := m.c.BatchSearches()
+	return err != nil || len(pending) > 0
 }
 
 // waitPartitionIdle blocks until p is idle, merges its status into idle and returns its position.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/batchop"
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -224,6 +225,7 @@ func TestBatchOperationHidesUnreadableItems(t *testing.T) {
 // TestBatchOperationResumesSearchAfterRestart also checks that the creator's permissions apply, that no item is
 // repeated and that newer instances are excluded.
 func TestBatchOperationResumesSearchAfterRestart(t *testing.T) {
+	clustertest.SkipOnDatabase(t, "another node adopts a search only after minutes")
 	options := cluster.Options{Dir: t.TempDir(), Partitions: 2, Checks: identity.Checks{Authorizations: true}}
 	s := open(t, options, APIOptions{Protected: true})
 	s.as("").runScript(`POST /setup/user {"username":"ada","password":"secret"} -> 201 ada`)

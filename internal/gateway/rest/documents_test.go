@@ -18,6 +18,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
@@ -192,6 +193,7 @@ func TestDocumentsOnFullDisk(t *testing.T) {
 }
 
 func TestLargeDocumentIsStreamed(t *testing.T) {
+	clustertest.SkipOnDatabase(t, "the driver allocates a copy of each chunk")
 	s := open(t, cluster.Options{Dir: t.TempDir()}, APIOptions{})
 	s.checkLargeDocument(t, cluster.LocalDocumentStore)
 }

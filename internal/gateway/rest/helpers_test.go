@@ -36,7 +36,7 @@ type testServer struct {
 // open starts a cluster in the mode that package clustertest selects.
 func open(t testing.TB, co cluster.Options, o APIOptions) *testServer {
 	t.Helper()
-	if !clustertest.UsesDatabase() {
+	if !clustertest.UsesDatabase() || co.FS != nil { // a test with its own file system is about the data directory
 		return openNode(t, co, o)
 	}
 	return openNodes(t, 2, co, o)[1]

@@ -15,6 +15,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/cluster/maintenance"
+	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
@@ -199,6 +200,7 @@ func TestRestorePermissionAllowsModeChange(t *testing.T) {
 
 // TestRestoreRequests covers the selection and the status. The server command's tests replace real data.
 func TestRestoreRequests(t *testing.T) {
+	clustertest.SkipOnDatabase(t, "the test builds the controller of a single node")
 	forBothBases(t, func(t *testing.T, below func(string) string) {
 		s := open(t, cluster.Options{Dir: t.TempDir()}, APIOptions{})
 		running, finish := context.WithCancel(t.Context())
@@ -257,4 +259,3 @@ func TestClusterStatusAndRebalance(t *testing.T) {
 	}
 	s.runScript(`GET /cluster/v2/status -> 503 DOWN`)
 }
-

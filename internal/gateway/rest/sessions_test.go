@@ -13,6 +13,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
@@ -138,6 +139,7 @@ func TestSessionLifecycle(t *testing.T) {
 }
 
 func TestSessionCountIsLimited(t *testing.T) {
+	clustertest.SkipOnDatabase(t, "10,000 logins take too long")
 	s := openProtected(t)
 	_, sessions := s.browse(APIOptions{Protected: true})
 	r, err := http.NewRequest("GET", "/", nil)

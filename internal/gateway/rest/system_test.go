@@ -68,3 +68,9 @@ func TestSystemConfigurationReflectsOptions(t *testing.T) {
 	s.expect(configured.send("GET", "/system/configuration", ""), 200,
 		`"canLogout":true`, `{"isMultiTenancyEnabled":true,"maxRequestSize":5000}`)
 }
+
+func TestSingleNodeLeadsAllPartitions(t *testing.T) {
+	openNode(t, cluster.Options{Partitions: 2}, APIOptions{}).runScript(`
+		GET /topology -> 200 "clusterSize":1
+		GET /topology -> 200 "health":"healthy","partitionId":2,"role":"leader"`)
+}

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"math/rand/v2"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -28,9 +29,14 @@ func (c *BlockCache) Close() { c.blocks.Unref() }
 
 // Replayed describes the batches that Replay has applied.
 type Replayed struct {
-	Time            int64 // execution time of the last batch in Unix milliseconds; 0 if there was none
-	ChangesIdentity bool  // whether a batch may have changed users, sessions or permissions
+	Time int64 // execution time of the last batch in Unix milliseconds; 0 if there was none
+	// IdentityChanges lists the changes of users, sessions and permissions in order. A deleted row has its last value.
+	IdentityChanges []state.Row
+	IsIncomplete    bool // IdentityChanges lacks changes, so the table must be read again
 }
+
+// maxIdentityChanges bounds Replayed.IdentityChanges.
+const maxIdentityChanges = 256
 
 // Replay applies the state changes of a row's batches after a position, and updates result. It returns ErrLogGap if
 // the next batch is missing.
@@ -38,14 +44,37 @@ func (j *Journal) Replay(row *Row, after int64, result *Replayed) error {
 	identityPrefix := state.Identity.KeyPrefix(row.Partition)
 	return row.eachBatch(after, func(_ int64, logged loggedBatch) error {
 		result.Time = int64(binary.BigEndian.Uint64(logged.entry))
-		result.ChangesIdentity = result.ChangesIdentity || bytes.Contains(logged.writes, identityPrefix)
 		j.writtenBytes.Add(int64(len(logged.writes)))
 		b := j.db.NewBatch()
 		if err := b.SetRepr(logged.writes); err != nil {
 			return err
 		}
+		result.IsIncomplete = result.IsIncomplete || !j.addIdentityChanges(b, identityPrefix, result)
 		return errors.Join(j.db.Apply(b, pebble.NoSync), b.Close())
 	})
+}
+
+// addIdentityChanges adds the changes of a batch that is not applied yet, and reports whether it has added all.
+func (j *Journal) addIdentityChanges(b *pebble.Batch, prefix []byte, to *Replayed) bool {
+	for writes := b.Reader(); len(to.IdentityChanges) < maxIdentityChanges; {
+		kind, key, value, hasMore, err := writes.Next()
+		if !hasMore {
+			return err == nil
+		}
+		id, isIdentity := bytes.CutPrefix(key, prefix)
+		if !isIdentity {
+			continue
+		}
+		row := state.Row{ID: bytes.Clone(id), Value: bytes.Clone(value), Deleted: kind != pebble.InternalKeyKindSet}
+		if row.Deleted {
+			wasChanged := slices.ContainsFunc(to.IdentityChanges, func(r state.Row) bool { return bytes.Equal(r.ID, id) })
+			if row.Value, _ = j.get(key); row.Value == nil || wasChanged {
+				return false
+			}
+		}
+		to.IdentityChanges = append(to.IdentityChanges, row)
+	}
+	return false
 }
 
 // WrittenBytes returns the size of the state changes that a cache has applied or replayed since Open.
