@@ -70,6 +70,8 @@ type Options struct {
 
 	// RetentionAge is how long finished process instances are kept. Zero keeps them forever.
 	RetentionAge time.Duration
+	// ProcessRetention overrides RetentionAge by process id. Called instances are deleted with their root instance.
+	ProcessRetention map[string]time.Duration
 	// RequestTimeout applies to blocking requests that do not set their own timeout. The default is 10 seconds.
 	RequestTimeout time.Duration
 	// ExpressionTimeout limits the evaluation of one FEEL expression, in addition to the step and memory limits. The
@@ -254,6 +256,7 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		Version:              o.Version,
 		Logger:               o.Logger,
 		Retention:            o.RetentionAge,
+		ProcessRetention:     o.ProcessRetention,
 		IDPattern:            c.idPattern,
 		KeyFloor:             control.KeyFloor,
 		Recovering:           control.Recovering,

@@ -42,6 +42,8 @@ type Options struct {
 
 	Retention         time.Duration // how long finished instances are kept; 0 means forever
 	ExpressionTimeout time.Duration // time limit of one FEEL expression; 0 means 5 s
+	// ProcessRetention overrides Retention by process id.
+	ProcessRetention map[string]time.Duration
 	// UniqueBusinessIDs allows only one active root instance per process and business id.
 	UniqueBusinessIDs bool
 	// IDPattern restricts the ids of new users, groups, roles, tenants and mapping rules.

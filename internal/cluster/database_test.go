@@ -171,3 +171,7 @@ func TestDatabaseDocumentsAreShared(t *testing.T) {
 		}
 	}
 }
+
+func TestDatabaseRetentionPerProcess(t *testing.T) {
+	checkRetentionPerProcess(t, newTestCluster(t, 1, 3).nodes[0])
+}

@@ -16,7 +16,7 @@ type housekeeper struct {
 func (h *housekeeper) start() {
 	background, ticks := h.c.background, 0
 	background.Every(time.Second, func() {
-		if h.c.opts.Retention > 0 && ticks%10 == 0 {
+		if ticks%10 == 0 {
 			h.applyRetention()
 		}
 		ticks++
@@ -55,21 +55,6 @@ func (h *housekeeper) trimJournal() {
 			}
 			h.trimmed[n-1] = upTo
 		}
-	}
-}
-
-// applyRetention deletes expired history, working for at most five seconds.
-func (h *housekeeper) applyRetention() {
-	before := h.c.opts.Now() - h.c.opts.Retention.Milliseconds()
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
-	defer cancel()
-	removed, err := h.c.store.DeleteExpired(ctx, before)
-	if removed > 0 {
-		h.c.opts.Logger.Info("old instances were removed", "processInstances", removed, "endedBefore",
-			time.UnixMilli(before).UTC())
-	}
-	if err != nil && ctx.Err() == nil {
-		h.c.opts.Logger.Warn("cannot remove old instances", "error", err)
 	}
 }
 

@@ -63,6 +63,8 @@ type Config struct {
 	BackupSchedule  string        // a duration, a cron expression, or Off
 	BackupRetention time.Duration // age at which backups other than the newest are deleted; 0 keeps them
 
+	ProcessRetention map[string]time.Duration // overrides HistoryRetention by process id
+
 	HistoryRetention  time.Duration // age at which finished instances are deleted; 0 keeps them
 	MaxBodySize       int64         // bytes per JSON request body
 	MaxDeploymentSize int64         // total bytes per deployment

@@ -150,6 +150,11 @@ var runtimeSettings = []setting{
 		set:   durationSetter(func(c *Config) *Duration { return (*Duration)(&c.HistoryRetention) }, true),
 	},
 	{
+		name: "history.process-retention", flag: "process-retention",
+		usage: "retention of single processes, such as heartbeat=1h,contract=off",
+		set:   setProcessRetention,
+	},
+	{
 		name: "unique-business-ids", flag: "unique-business-ids", defaultValue: "false",
 		aliases: []string{"camunda.process-instance-creation.business-id-uniqueness-enabled",
 			"zeebe.broker.experimental.engine.process-instance-creation.business-id-uniqueness-enabled"},

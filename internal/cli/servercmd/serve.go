@@ -284,6 +284,7 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 		TrustedProxies:       cfg.TrustedProxies,
 		CORSOrigins:          cfg.CORSOrigins,
 		RetentionAge:         cfg.HistoryRetention,
+		ProcessRetention:     cfg.ProcessRetention,
 		RequestTimeout:       cfg.RequestTimeout,
 		ExpressionTimeout:    cfg.ExpressionTimeout,
 		IDPattern:            cfg.IDPattern,

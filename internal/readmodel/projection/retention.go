@@ -28,10 +28,37 @@ var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs
 // instances and dependent rows. It uses small transactions and then shrinks the file. It returns the number of deleted
 // process instances. A shared store deletes only those of its acquired partitions.
 func (s *Store) DeleteExpired(ctx context.Context, before int64) (removed int, err error) {
+	return s.deleteRoots(ctx, rootSelection{"ended_at < ?", []any{before}, " ORDER BY ended_at NULLS FIRST"})
+}
+
+// DeleteExpiredOf is DeleteExpired for the root instances of the processes that match.
+func (s *Store) DeleteExpiredOf(ctx context.Context, before int64, matches func(Process) bool) (removed int, err error) {
+	if err := s.Refresh(ctx); err != nil {
+		return 0, err
+	}
+	processes := s.Dictionary().Processes(nil, matches)
+	if len(processes) == 0 {
+		return 0, nil
+	}
+	// The index by process and start skips the history that other processes keep. "+ 0" rules out the index by end.
+	return s.deleteRoots(ctx, rootSelection{
+		condition: "process" + sqlite.InList + " AND started_at < ? AND ended_at + 0 < ?",
+		args:      []any{sqlite.EncodeList(processes), before, before},
+	})
+}
+
+// rootSelection is the SQL that selects expired process instances.
+type rootSelection struct {
+	condition string
+	args      []any
+	order     string
+}
+
+func (s *Store) deleteRoots(ctx context.Context, expired rootSelection) (removed int, err error) {
 	for {
 		n := 0
 		err := s.maintain(ctx, func(ctx context.Context, w *writer, acquired []int64) (err error) {
-			n, err = w.deleteExpired(ctx, before, acquired)
+			n, err = w.deleteExpired(ctx, expired, acquired)
 			return err
 		})
 		if err != nil {
@@ -71,13 +98,13 @@ func (s *Store) shrink(ctx context.Context) error {
 }
 
 // deleteExpired performs one step of DeleteExpired.
-func (w *writer) deleteExpired(ctx context.Context, before int64, acquired []int64) (removed int, err error) {
-	query, args := "SELECT key FROM process_instance WHERE ended_at < ? AND root IS NULL", []any{before}
+func (w *writer) deleteExpired(ctx context.Context, expired rootSelection, acquired []int64) (removed int, err error) {
+	query, args := "SELECT key FROM process_instance WHERE root IS NULL AND "+expired.condition, expired.args
 	if w.isShared {
 		query += fmt.Sprintf(" AND key >> %d%s", keyBits, sqlite.InList)
 		args = append(args, sqlite.EncodeList(acquired))
 	}
-	roots, err := w.selectKeys(ctx, query+" ORDER BY ended_at NULLS FIRST LIMIT ?", append(args, instancesPerStep)...)
+	roots, err := w.selectKeys(ctx, query+expired.order+" LIMIT ?", append(args, instancesPerStep)...)
 	if err != nil || len(roots) == 0 {
 		return 0, err
 	}

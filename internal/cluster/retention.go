@@ -1,0 +1,53 @@
+package cluster
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// RetentionOf returns how long the finished root instances of a process are kept; 0 means forever. A called instance is
+// deleted with its root.
+func (c *Cluster) RetentionOf(processID string) time.Duration {
+	if age, exists := c.opts.ProcessRetention[processID]; exists {
+		return age
+	}
+	return c.opts.Retention
+}
+
+// applyRetention deletes expired history.
+func (h *housekeeper) applyRetention() {
+	ages := append(slices.Collect(maps.Values(h.c.opts.ProcessRetention)), h.c.opts.Retention)
+	slices.Sort(ages)
+	for _, age := range slices.Compact(ages) {
+		if age > 0 {
+			h.deleteHistory(age)
+		}
+	}
+}
+
+// deleteHistory deletes the expired instances of the processes with the given retention, for at most five seconds.
+func (h *housekeeper) deleteHistory(age time.Duration) {
+	c := h.c
+	ctx, cancel := context.WithTimeout(c.background.Context(), 5*time.Second)
+	defer cancel()
+	before := c.opts.Now() - age.Milliseconds()
+	var removed int
+	var err error
+	if len(c.opts.ProcessRetention) == 0 {
+		removed, err = c.store.DeleteExpired(ctx, before)
+	} else {
+		hasAge := func(p projection.Process) bool { return c.RetentionOf(p.ID) == age }
+		removed, err = c.store.DeleteExpiredOf(ctx, before, hasAge)
+	}
+	if removed > 0 {
+		c.opts.Logger.Info("old instances were removed", "processInstances", removed,
+			"endedBefore", time.UnixMilli(before).UTC())
+	}
+	if err != nil && ctx.Err() == nil {
+		c.opts.Logger.Warn("cannot remove old instances", "error", err)
+	}
+}
