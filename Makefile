@@ -49,11 +49,19 @@ SHORTENED := ./client ./dmn ./internal/engine ./internal/readmodel/search
 test-integration: export PATH := $(CURDIR)/bin/seaweedfs/bin:$(CURDIR)/bin/azurite/node_modules/.bin:$(PATH)
 test-integration: postgres test-servers ## Run the public clients, the built binary, multi-node and short crash tests (needs Node, Python, Java, Maven)
 	$(GO) test -tags integration -timeout 30m ./internal/cluster ./objectstore ./test/... $(SHORTENED)
-	TUTTI_TEST_BACKEND=postgres $(GO) test -tags integration -timeout 30m ./internal/readmodel/... \
-		./internal/postgres/readmodel ./internal/postgres/pgtest
 	$(GO) -C tools test -tags integration -run TestInstallGuide ./release
 	@for program in node npm python3 java mvn weed azurite-blob; do \
 		command -v $$program >/dev/null || echo "SKIPPED: the tests that need $$program"; done
+
+# The tests of the server that do not depend on a data directory.
+SERVER_TESTS := Cluster|Dashboard|RESTConnector|Webhook|Clock|Purge$$|PurgeUnder|MCP|ExportedEvents|ExporterBackpressure
+
+.PHONY: test-postgres
+test-postgres: export TUTTI_TEST_BACKEND := postgres
+test-postgres: postgres ## Run the read model's and the gateways' tests on PostgreSQL, or on the URL in TUTTI_TEST_DATABASE
+	$(GO) test -short -tags integration -timeout 30m $(addprefix ./internal/gateway/,rest grpc mcp console) \
+		./internal/readmodel/... ./internal/postgres/readmodel ./internal/postgres/pgtest
+	$(GO) test -tags integration -run '^Test($(SERVER_TESTS))' ./internal/cli/servercmd
 
 .PHONY: test-servers
 test-servers: ## Install Kafka (needs Maven), SeaweedFS (needs micromamba) and Azurite (needs npm) into bin/ for the integration tests

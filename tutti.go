@@ -342,6 +342,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 	}
 	routes := g.api.RequireFullAccess("/console/", g.console,
 		"/console/events", "/console/activity", "/console/idle-jobs", "/console/timers", "/console/clock")
+	routes = rest.Downloads(g.api, "/console/export", routes)
 	routes = g.api.Nodes("/console/nodes", routes)
 	routes = g.api.ConsoleStatistics("/console/statistics", routes)
 	routes = g.api.ConsoleTasks("/console/tasks", routes)

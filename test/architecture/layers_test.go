@@ -11,7 +11,7 @@ import (
 var layers = [][]string{
 	{"internal/gateway/basepath", "internal/service", "internal/watermark", "internal/postgres/pgtest"},
 	{"api", "docs", "internal/storage/disk", "internal/readmodel/sqlite", "internal/jsontext", "internal/xmlread"},
-	{"internal/diagnostic"},
+	{"internal/diagnostic", "internal/dataexport"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog",
 		"internal/config", "internal/diagram", "internal/gateway/memory",
 		"internal/cluster/transport", "test/architecture", "examples"},

@@ -1,11 +1,13 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
+import { withBasePath } from '../lib/base-path'
 import type { Total } from '../lib/format'
 import { t } from '../lib/i18n'
 import { toJson } from '../lib/json'
 import { useUrlState } from '../lib/url-state'
 import { ApiError, type ApiRequest, type BodyOf, callApi, type Operation, type ResponseOf } from './client'
 import { can } from './server-info'
+import { selectedTenant } from './tenant'
 
 // SearchOperation is an operation that returns a page of items.
 export type SearchOperation = {
@@ -49,6 +51,7 @@ export interface List<T> {
   hasNextPage?: boolean
   loadNextPage?: () => void
   setFirstVisible?: (index: number) => void
+  csvUrl?: string // exports all matches; missing if items is complete
 }
 
 const pageSize = 100
@@ -110,6 +113,11 @@ function useUrlSort(param: string) {
   return [text ? parseSort(text) : undefined, (sort: Sort) => void updateUrl({ [param]: formatSort(sort) })] as const
 }
 
+function csvUrl<O extends SearchOperation>(operation: O, { filter, sort, path, query }: SearchRequest<O>) {
+  const search = { operation, filter: toJson(filter ?? null), sort: toJson(sort ?? null), tenant: selectedTenant() }
+  return withBasePath(`/console/export/list?${new URLSearchParams({ ...(path as object), ...query, ...search })}`)
+}
+
 // useList runs a search with cursor paging and live updates. The order is in the URL.
 export function useList<O extends SearchOperation>(
   operation: O,
@@ -131,6 +139,7 @@ export function useList<O extends SearchOperation>(
   const [visiblePage, setVisiblePage] = useState(0)
   return {
     id: toJson([operation, request, filterError]),
+    csvUrl: csvUrl(operation, request),
     items,
     // visibleItems holds at most 200 items around the viewport, for which a page can load related data.
     visibleItems: items.slice(visiblePage * pageSize, (visiblePage + 2) * pageSize),

@@ -20,7 +20,7 @@ let userTenants: Tenant[] = []
 // tenants returns the tenants that the user belongs to.
 export const tenants = () => userTenants
 // selectedTenant returns the ID of the selected tenant, or "" for all tenants.
-const selectedTenant = () => consoleHeaders[header] ?? ''
+export const selectedTenant = () => consoleHeaders[header] ?? ''
 // useTenant returns selectedTenant() and renders again when it changes.
 export const useTenant = () => useSyncExternalStore(changes.subscribe, selectedTenant)
 

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatTotal } from '../lib/format'
 import { t } from '../lib/i18n'
+import { CsvExport } from './csv-export'
 import { DataTable, type DataTableProps } from './data-table'
 import { QueryStatus } from './query-status'
 
@@ -12,6 +13,7 @@ interface DataListProps<T> extends DataTableProps<T> {
   summary?: ReactNode // shown after the total
   actions?: ReactNode // shown while no row is selected
   selectionActions?: ReactNode
+  exportsVariables?: boolean
   className?: string // defaults to "card"
 }
 
@@ -60,6 +62,7 @@ export function DataList<T extends object>(props: DataListProps<T>) {
             )}
             {hasSelection && <span>{t('{total} selected', { total: formatTotal(selection.total) })}</span>}
             {hasSelection ? props.selectionActions : props.actions}
+            {!hasSelection && <CsvExport name={nouns} list={list} offersVariables={props.exportsVariables} />}
           </div>
           <DataTable {...props} />
           <QueryStatus query={list} subject={nouns} empty={!list.items.length && empty} />

@@ -74,6 +74,7 @@ export function InstanceList({
   return (
     <>
       <DataList
+        exportsVariables
         label="Instances"
         noun={noun}
         list={list}

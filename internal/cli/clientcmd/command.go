@@ -42,7 +42,7 @@ func (v commandSpec) name() string {
 func allCommands() []commandSpec {
 	return withResourceCommands(slices.Concat([]commandSpec{profileCommand()}, modelCommands(),
 		[]commandSpec{initCommand(), lintCommand(), testCommand()}, instanceCommands(), instanceUpdateCommands(),
-		[]commandSpec{countCommand(), historyCommand(), migrateCommand(), modifyCommand()},
+		[]commandSpec{countCommand(), historyCommand(), exportCommand(), migrateCommand(), modifyCommand()},
 		taskCommands(), jobCommands(), []commandSpec{workCommand(), workerCommand(), topCommand()}, incidentCommands(),
 		messageCommands(), clusterCommands(), []commandSpec{importCommand(), adminCommand(), secretsCommand()}))
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
@@ -21,8 +22,9 @@ const unreachedFile = "testdata/unreached.txt"
 func TestMain(m *testing.M) {
 	flag.Parse()
 	code := m.Run()
-	if code == 0 && flag.Lookup("test.run").Value.String()+flag.Lookup("test.skip").Value.String()+
-		flag.Lookup("test.list").Value.String()+flag.Lookup("test.fuzz").Value.String() == "" {
+	if code == 0 && !clustertest.UsesDatabase() &&
+		flag.Lookup("test.run").Value.String()+flag.Lookup("test.skip").Value.String()+
+			flag.Lookup("test.list").Value.String()+flag.Lookup("test.fuzz").Value.String() == "" {
 		if err := compareReached(); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			code = 1

@@ -28,7 +28,11 @@ var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs
 // instances and dependent rows. It uses small transactions and then shrinks the file. It returns the number of deleted
 // process instances. A shared store deletes only those of its acquired partitions.
 func (s *Store) DeleteExpired(ctx context.Context, before int64) (removed int, err error) {
-	return s.deleteRoots(ctx, rootSelection{"ended_at < ?", []any{before}, " ORDER BY ended_at NULLS FIRST"})
+	return s.deleteRoots(ctx, endedBefore(before))
+}
+
+func endedBefore(at int64) rootSelection {
+	return rootSelection{"ended_at < ?", []any{at}, " ORDER BY ended_at NULLS FIRST"}
 }
 
 // DeleteExpiredOf is DeleteExpired for the root instances of the processes that match.

@@ -713,7 +713,7 @@ func TestDeleteExpiredBoundsTheRowsOfAStep(t *testing.T) {
 	for _, want := range []int{1, 2} { // the large instance is deleted alone
 		var removed int
 		err := s.maintain(t.Context(), func(ctx context.Context, w *writer, acquired []int64) (err error) {
-			removed, err = w.deleteExpired(ctx, 4, acquired)
+			removed, err = w.deleteExpired(ctx, endedBefore(4), acquired)
 			return err
 		})
 		if err != nil || removed != want {

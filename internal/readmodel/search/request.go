@@ -31,7 +31,22 @@ func FromRequest(r contract.SearchRequest) Query {
 		}
 		q.Conditions = append(q.Conditions, fromCondition(c)...)
 	}
+	if keys := instanceKeysOf(q.Or); len(keys) > 0 {
+		q.Conditions, q.Or = append(q.Conditions, Condition{Field: "processInstanceKey", Op: In, Values: keys}), nil
+	}
 	return q
+}
+
+// instanceKeysOf returns the keys if each alternative only selects one process instance. That is the API's way to list
+// instances in a search of elements, and as $in it uses the index.
+func instanceKeysOf(alternatives [][]Condition) (keys []any) {
+	for _, group := range alternatives {
+		if len(group) != 1 || group[0].Field != "processInstanceKey" || group[0].Op != Eq {
+			return nil
+		}
+		keys = append(keys, group[0].Values...)
+	}
+	return keys
 }
 
 func fromConditions(conditions []contract.Condition) (out []Condition) {

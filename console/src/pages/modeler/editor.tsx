@@ -10,6 +10,7 @@ import { fitToViewport } from '../../components/diagram'
 import { ExpressionDialog } from '../../components/expression-dialog'
 import { MessagePage } from '../../components/message-page'
 import { ActivityStrip, Timeline } from '../../components/timeline'
+import { downloadFile } from '../../lib/download'
 import { toJson } from '../../lib/json'
 import { type Autosave, startAutosave } from './autosave'
 import { createModeler, type Editor, emptyProcessXml } from './modeler'
@@ -97,14 +98,7 @@ export default function EditModel({ params }: { params: { id: string } }) {
   }, [isSimulating])
 
   const currentFile = async () => file(await autosave.current?.flush())
-  const save = async () => {
-    const link = document.createElement('a')
-    const current = await currentFile()
-    link.href = URL.createObjectURL(current)
-    link.download = current.name
-    link.click()
-    URL.revokeObjectURL(link.href)
-  }
+  const save = async () => downloadFile(await currentFile())
   const confirmDiscard = () =>
     confirmAction({ action: 'Discard draft', effect: 'Changes that are not deployed will be lost.', run: discardDraft })
   const discardDraft = () => {

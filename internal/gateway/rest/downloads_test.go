@@ -1,0 +1,139 @@
+package rest
+
+import (
+	"compress/gzip"
+	"encoding/csv"
+	"encoding/xml"
+	"fmt"
+	"net/http/httptest"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+)
+
+func (s *testServer) download(path string) *httptest.ResponseRecorder {
+	api, response := NewAPI(s.cluster, APIOptions{}), httptest.NewRecorder()
+	Downloads(api, "/export", New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate})).
+		ServeHTTP(response, httptest.NewRequest("GET", "/export"+path, nil))
+	return response
+}
+
+// downloadCSV returns the named columns of each row, joined with "|".
+func (s *testServer) downloadCSV(path string, columns ...string) (rows []string) {
+	s.t.Helper()
+	response := s.download(path)
+	records, err := csv.NewReader(strings.NewReader(response.Body.String())).ReadAll()
+	if response.Code != 200 || err != nil {
+		s.t.Fatalf("%s: %d %.300s, %v", path, response.Code, response.Body, err)
+	}
+	for _, record := range records[1:] {
+		var cells []string
+		for _, column := range columns {
+			cells = append(cells, record[slices.Index(records[0], column)])
+		}
+		rows = append(rows, strings.Join(cells, "|"))
+	}
+	return rows
+}
+
+const reviewProcess = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+	xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t"><process id="review" isExecutable="true">
+	<startEvent id="start"/><sequenceFlow id="a" sourceRef="start" targetRef="fork"/><parallelGateway id="fork"/>
+	<sequenceFlow id="b" sourceRef="fork" targetRef="check"/><sequenceFlow id="c" sourceRef="fork" targetRef="wait"/>
+	<userTask id="check" name="Check &amp; sign"><extensionElements>
+		<zeebe:userTask/><zeebe:assignmentDefinition assignee="ada"/></extensionElements></userTask>
+	<serviceTask id="wait"><extensionElements><zeebe:taskDefinition type="never"/></extensionElements></serviceTask>
+	</process></definitions>`
+
+func TestEventLogs(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deployFiles("review.bpmn", reviewProcess)
+	s.must("PUT", "/clock", `{"timestamp":1893456000000}`) // 2030-01-01
+	key := s.start("review", `{"region":"=1+1","amount":-2.5}`)
+	s.must("PUT", "/clock", `{"timestamp":1893456060000}`)
+	s.must("POST", "/user-tasks/"+s.taskOf(key)+"/completion", `{}`)
+	s.must("PUT", "/clock", `{"timestamp":1893456120000}`)
+	s.must("POST", "/process-instances/"+key+"/cancellation", `{}`)
+
+	got := s.downloadCSV("/event-log?process=review&format=csv&variable=region&variable=amount", "concept:name",
+		"start_timestamp", "time:timestamp", "org:resource", "case:variable:region", "case:variable:amount")
+	if slices.Sort(got); !slices.Equal(got, []string{
+		"Check & sign|2030-01-01T00:00:00.000Z|2030-01-01T00:01:00.000Z|ada|'=1+1|-2.5",
+		"start|2030-01-01T00:00:00.000Z|2030-01-01T00:00:00.000Z||'=1+1|-2.5",
+		"wait|2030-01-01T00:00:00.000Z|2030-01-01T00:02:00.000Z||'=1+1|-2.5",
+	}) {
+		t.Errorf("the CSV rows are %q", got)
+	}
+
+	type attribute struct {
+		Value string `xml:"value,attr"`
+	}
+	var log struct {
+		Amount attribute `xml:"trace>float"`
+		Events []struct {
+			Strings []attribute `xml:"string"`
+		} `xml:"trace>event"`
+	}
+	content, err := gzip.NewReader(s.download("/event-log?process=review&format=xes").Body)
+	if err == nil {
+		err = xml.NewDecoder(content).Decode(&log)
+	}
+	var transitions []string
+	for _, event := range log.Events {
+		transitions = append(transitions, event.Strings[2].Value)
+	}
+	if fmt.Sprint(transitions) != "[start complete start start complete ate_abort]" || log.Amount.Value != "-2.5" {
+		t.Errorf("the XES log is %+v, %v", log, err)
+	}
+}
+
+func TestDownloadsCoverAllPagesAndWholeValues(t *testing.T) {
+	s := open(t, cluster.Options{Partitions: 5}, APIOptions{}) // the keys of partition 5 have one more digit
+	s.deployFiles("review.bpmn", reviewProcess)
+	long := strings.Repeat("x", 20_000)
+	first := s.start("review", `{"n":"`+long+`"}`)
+	want := []string{first + "|" + long}
+	for n := range 1005 {
+		want = append(want, fmt.Sprint(s.start("review", fmt.Sprintf(`{"n":%d}`, n)), "|", n))
+	}
+	slices.Sort(want)
+	for _, got := range [][]string{
+		s.downloadCSV("/list?operation=searchProcessInstances&variable=n", "processInstanceKey", "variable:n"),
+		s.downloadCSV("/event-log?process=review&format=csv&variable=n", "case:concept:name", "case:variable:n"),
+	} {
+		if slices.Sort(got); !slices.Equal(got, want) {
+			t.Errorf("got %d rows that differ from the %d instances", len(got), len(want))
+		}
+	}
+	filter := url.QueryEscape(`{"processInstanceKey":"` + first + `"}`)
+	got := s.downloadCSV("/list?operation=searchVariables&filter="+filter, "value")
+	if !slices.Equal(got, []string{`"` + long + `"`}) {
+		t.Errorf("the variable was exported as %.50q", got)
+	}
+}
+
+func TestOnlySearchesCanBeDownloaded(t *testing.T) {
+	for _, op := range contract.Operations {
+		isSearch, canDownload := strings.HasSuffix(op.Path, "/search"), len(searchColumns()[op.ID]) > 0
+		if isSearch != canDownload && !strings.Contains(op.Path, "/statistics/") {
+			t.Errorf("%s can be downloaded: %t", op.ID, canDownload)
+		}
+	}
+	s := open(t, cluster.Options{}, APIOptions{})
+	for path, want := range map[string]string{
+		"/list?operation=createUser":                           "must be a search",
+		"/list?operation=searchUsersForGroup":                  "groupId",
+		`/list?operation=searchJobs&filter={"colour":1}`:       "colour",
+		"/list?operation=searchUsers&variable=a":               "process instances",
+		"/event-log?process=p&format=pdf":                      "csv or xes",
+		`/event-log?process=p&format=xes&filter={"state":"X"}`: "state",
+	} {
+		if got := s.download(path); got.Code != 400 || !strings.Contains(got.Body.String(), want) {
+			t.Errorf("%s: %d %s", path, got.Code, got.Body)
+		}
+	}
+}
