@@ -220,6 +220,8 @@ func (s *Store) awaitMoreBatches() {
 			return
 		case <-s.background.Stopping(): // the channel is closed, so run sees it too
 			return
+		case j := <-s.tasks: // otherwise retention would delete only one chunk per delay
+			j.done <- j.do(j.ctx, s.writer)
 		case <-s.wake:
 			if _, bytes := s.Pending(); s.hasFullTransaction(bytes) {
 				return

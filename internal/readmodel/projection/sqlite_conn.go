@@ -3,6 +3,7 @@ package projection
 import (
 	"context"
 	"database/sql"
+	"database/sql/driver"
 	"errors"
 	"fmt"
 	"slices"
@@ -20,7 +21,8 @@ var positionTable = &TableSchema{Name: "position", KeyLength: 1,
 type sqliteConn struct {
 	conn       *sql.Conn
 	statements map[string]*sql.Stmt
-	upserts    map[upsertShape]string
+	upserts    map[upsertShape]driver.Stmt
+	parameters []driver.NamedValue // reused by upserts
 }
 
 type upsertShape struct {
@@ -29,7 +31,7 @@ type upsertShape struct {
 }
 
 func newSQLiteConn(conn *sql.Conn) *sqliteConn {
-	return &sqliteConn{conn, map[string]*sql.Stmt{}, map[upsertShape]string{}}
+	return &sqliteConn{conn: conn, statements: map[string]*sql.Stmt{}, upserts: map[upsertShape]driver.Stmt{}}
 }
 
 func (c *sqliteConn) Begin(ctx context.Context, move CursorMove) error {
@@ -71,16 +73,36 @@ func (c *sqliteConn) Upsert(ctx context.Context, t *TableSchema, values []any) e
 		if len(values) >= rowsPerStatement*width {
 			shape.rows = rowsPerStatement
 		}
-		if c.upserts[shape] == "" {
-			c.upserts[shape] = sqlite.Upsert(t.Name, t.ColumnNames(), t.KeyLength, shape.rows,
-				t.ConflictAction("max", "min"))
-		}
-		if err := c.Exec(ctx, c.upserts[shape], values[:shape.rows*width]...); err != nil {
-			return err
+		err := c.conn.Raw(func(conn any) error { return c.upsertRows(ctx, conn.(driver.Conn), shape, values) })
+		if err != nil {
+			return fmt.Errorf("writing to the table %s: %w", t.Name, err)
 		}
 		values = values[shape.rows*width:]
 	}
 	return nil
+}
+
+// upsertRows writes the first shape.rows rows of values. It calls the driver directly, because database/sql would
+// allocate a copy of the hundreds of parameters each time.
+func (c *sqliteConn) upsertRows(ctx context.Context, conn driver.Conn, shape upsertShape, values []any) (err error) {
+	t, statement := shape.table, c.upserts[shape]
+	if statement == nil {
+		query := sqlite.Upsert(t.Name, t.ColumnNames(), t.KeyLength, shape.rows, t.ConflictAction("max", "min"))
+		if statement, err = conn.Prepare(query); err != nil {
+			return err
+		}
+		c.upserts[shape] = statement
+	}
+	c.parameters = c.parameters[:0]
+	for i, value := range values[:shape.rows*len(t.Columns)] {
+		if value, err = driver.DefaultParameterConverter.ConvertValue(value); err != nil {
+			return err
+		}
+		c.parameters = append(c.parameters, driver.NamedValue{Ordinal: i + 1, Value: value})
+	}
+	_, err = statement.(driver.StmtExecContext).ExecContext(ctx, c.parameters)
+	clear(c.parameters)
+	return err
 }
 
 func (c *sqliteConn) Query(ctx context.Context, query string, args []any, visit RowVisitor) error {
@@ -105,6 +127,9 @@ func (c *sqliteConn) Close() error {
 	var errs []error
 	for _, statement := range c.statements {
 		errs = append(errs, statement.Close())
+	}
+	for _, statement := range c.upserts {
+		errs = append(errs, c.conn.Raw(func(any) error { return statement.Close() }))
 	}
 	return errors.Join(append(errs, c.conn.Close())...)
 }
