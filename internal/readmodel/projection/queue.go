@@ -174,7 +174,8 @@ func (s *Store) run() {
 
 // drain writes until the queue is empty or a write fails. It runs writer tasks between transactions.
 func (s *Store) drain(ctx context.Context, retry *time.Timer) {
-	for s.writeNext(ctx, retry) {
+	for began := time.Now(); s.writeNext(ctx, retry); began = time.Now() {
+		s.lastWriteTime = time.Since(began)
 		select {
 		case j := <-s.tasks:
 			j.done <- j.do(j.ctx, s.writer)
@@ -184,22 +185,27 @@ func (s *Store) drain(ctx context.Context, retry *time.Timer) {
 	}
 }
 
-// awaitMoreBatches delays a write while no caller is in Wait, so that a short-lived instance is written only once. The
-// delay is shorter after a recent Wait, so that the next one finds a smaller backlog.
+// remainingLinger returns how much longer the next write is delayed. The caller must hold s.mu.
+func (s *Store) remainingLinger() time.Duration {
+	if s.waiting > 0 || len(s.queue) == 0 || s.hasFullTransaction(s.queueBytes) {
+		return 0
+	}
+	age := time.Since(s.queue[0].at)
+	switch {
+	case time.Since(s.lastWaitAt) >= recentWaitWindow:
+		// Slow writes shorten the delay, or a large transaction would lag enough to cause backpressure. So does a pause,
+		// so that a single change reaches the change feed soon.
+		return max(s.linger-time.Since(s.lingerEndedAt)-s.lastWriteTime, s.linger/6-age)
+	case s.IsShared():
+		return s.linger/10 - age // a database server has a much higher cost per transaction
+	}
+	return s.linger/100 - age // the next Wait finds a small backlog
+}
+
+// awaitMoreBatches delays a write while no caller is in Wait, so that a short-lived instance is written only once.
 func (s *Store) awaitMoreBatches() {
 	s.mu.Lock()
-	linger := s.linger
-	if time.Since(s.lastWaitAt) < recentWaitWindow {
-		linger /= 50
-		if s.IsShared() {
-			linger = s.linger / 5 // a database server has a much higher cost per transaction
-		}
-	}
-	if s.waiting > 0 || len(s.queue) == 0 || s.hasFullTransaction(s.queueBytes) {
-		linger = 0
-	} else {
-		linger -= time.Since(s.queue[0].at)
-	}
+	linger := s.remainingLinger()
 	s.isLingering = linger > 0
 	s.mu.Unlock()
 	if linger <= 0 {

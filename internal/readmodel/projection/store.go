@@ -30,7 +30,7 @@ type Options struct {
 	PreviousCluster string        // an earlier cluster ID that is accepted and replaced
 	CacheBytes      int64         // the total page cache of all connections; default 64 MiB
 	QueueBytes      int64         // the approximate queue size at which Feed blocks; default 64 MiB
-	Linger          time.Duration // the delay for coalescing writes; default 250 ms; negative for none
+	Linger          time.Duration // the longest delay for coalescing writes; default 500 ms; negative for none
 	Logger          *slog.Logger  // nil discards the log
 }
 
@@ -76,6 +76,7 @@ type Store struct {
 	lastWaitAt     time.Time     // when Wait last blocked
 	isLingering    bool          // the writer is in awaitMoreBatches
 	lingerEndedAt  time.Time     // when awaitMoreBatches last returned
+	lastWriteTime  time.Duration // of the last transaction; only the writer goroutine uses it
 	oldest         time.Time     // when the oldest batch in flight was fed; zero if there is none
 	inFlight       int
 	err            error
@@ -124,7 +125,7 @@ func Open(opts Options) (*Store, error) {
 		s.queueLimit = 64 << 20
 	}
 	if s.linger == 0 {
-		s.linger = 250 * time.Millisecond
+		s.linger = 500 * time.Millisecond
 	}
 	if opts.CacheBytes <= 0 {
 		opts.CacheBytes = 64 << 20

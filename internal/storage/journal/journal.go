@@ -195,7 +195,7 @@ type Entry struct {
 }
 
 func encodeEntry(timeMillis int64, records []record.Record) []byte {
-	value := binary.BigEndian.AppendUint64(make([]byte, 0, 8+len(records)*256), uint64(timeMillis))
+	value := binary.BigEndian.AppendUint64(make([]byte, 0, 8+len(records)*160), uint64(timeMillis))
 	for _, r := range records {
 		value = record.Append(value, r)
 	}
