@@ -74,7 +74,7 @@ func checkBusinessIDIsFree(tx *Tx, m *Model, id string) *Rejection {
 	}
 	instance := fmt.Sprint(holder)
 	if tx.Instances.Get(holder) == nil {
-		instance = "the one started by message " + instance
+		instance += " is its key, or that of the message that started it"
 	}
 	return Reject(AlreadyExists, "Process '%s' already has an active instance with the business id '%s': %s. "+
 		"The id can be reused after that instance has ended.", d.ID, id, instance)

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -170,7 +171,7 @@ func (r *reservation) reserve(tx *Tx, from int32) {
 		tx.State.BusinessIDs.Add(id, r.Message.Key)
 		response.Step = reservationGranted
 	case len(r.Message.Reservations) > 0: // the message is buffered and will be withdrawn when it expires
-		tx.State.BusinessIDs.AddWaiter(id, r.Message.RequestedAt, r.Message.Key)
+		tx.State.BusinessIDs.AddWaiter(id, r.Message.RequestedAt, r.Message.Key, from)
 	}
 	response.send(tx, from)
 }
@@ -226,13 +227,21 @@ func findMessageStart(tx *Tx, m *state.Message, processID string) (*Model, int32
 	return nil, 0
 }
 
+// businessIDHolder returns the key under which the business id of a root instance is indexed.
+func businessIDHolder(p *state.Process) int64 {
+	if p.BusinessIDPartition == 0 {
+		return p.Key
+	}
+	return cmp.Or(p.StartedBy, p.Key) // Repartition also separates ids from instances that no message started
+}
+
 // ReleaseBusinessID frees the business id of a root instance that ends or migrates to another process.
 func ReleaseBusinessID(tx *Tx, p *state.Process) {
 	if p.BusinessIDPartition == 0 {
 		freeBusinessID(tx, p.ScopedBusinessID(), p.Key)
 		return
 	}
-	newReservation(reservationRelease, p.ScopedBusinessID(), p.StartedBy).send(tx, p.BusinessIDPartition)
+	newReservation(reservationRelease, p.ScopedBusinessID(), businessIDHolder(p)).send(tx, p.BusinessIDPartition)
 	p.BusinessIDPartition = 0
 }
 
@@ -243,9 +252,9 @@ func freeBusinessID(tx *Tx, id state.BusinessID, holder int64) {
 	if !tx.Options().UniqueBusinessIDs {
 		return
 	}
-	if since, message := ids.OldestWaiter(id); message != 0 && ids.Holder(id) == 0 {
+	if since, message, partition := ids.OldestWaiter(id); message != 0 && ids.Holder(id) == 0 {
 		ids.RemoveWaiter(id, since, message)
 		ids.Add(id, message)
-		newReservation(reservationGrantedLater, id, message).send(tx, PartitionOf(message))
+		newReservation(reservationGrantedLater, id, message).send(tx, cmp.Or(partition, PartitionOf(message)))
 	}
 }

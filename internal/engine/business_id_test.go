@@ -191,6 +191,10 @@ func TestRacingMessagesKeepBusinessIDsUnique(t *testing.T) {
 				published++
 				d.submit(&engine.PublishMessage{Name: "m", CorrelationKey: fmt.Sprint(random.IntN(3)),
 					BusinessID: fmt.Sprint("id", random.IntN(3)), TimeToLive: 1000})
+			case action == 3 && seed%2 == 0 && len(d.partitions) < 7 && random.IntN(8) == 0:
+				d.repartition(2*len(d.partitions) + 1)
+				for d.tickOne() { // the messages in flight have become queued steps
+				}
 			case action == 2 && len(roots) > 0:
 				d.submit(&engine.CancelInstance{Key: roots[random.IntN(len(roots))]})
 			default:

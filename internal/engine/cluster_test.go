@@ -70,24 +70,32 @@ func newTestCluster(partitions int32) *testCluster {
 		held:      map[uint64]any{},
 		readModel: map[entityID]record.Record{},
 	}
-	for n := int32(1); n <= partitions; n++ {
-		p := &testPartition{
-			number: n,
-			kv:     state.NewMemory(),
-			engine: commands.NewEngine(engine.Options{Partition: n, Partitions: partitions, EventKinds: ^record.KindSet(0)}),
-		}
-		checkSuspended := tc.suspensionChecker()
-		p.engine.Tuning().OnEmit = func(r record.Record) {
-			if p.engine.Tuning().BeforeStep == nil { // otherwise the transaction may be discarded
-				checkSuspended(r)
-			}
-			if tc.onRecord != nil {
-				tc.onRecord(r)
-			}
-		}
-		tc.partitions = append(tc.partitions, p)
+	for n := range partitions {
+		tc.addPartition(engine.Options{Partition: n + 1, Partitions: partitions, EventKinds: ^record.KindSet(0)})
 	}
 	return tc
+}
+
+func (tc *testCluster) addPartition(o engine.Options) {
+	p := &testPartition{
+		number: o.Partition,
+		kv:     state.NewMemory(),
+		engine: commands.NewEngine(o),
+	}
+	checkSuspended := tc.suspensionChecker()
+	p.engine.Tuning().OnEmit = func(r record.Record) {
+		if p.engine.Tuning().BeforeStep == nil { // otherwise the transaction may be discarded
+			checkSuspended(r)
+		}
+		if tc.onRecord != nil {
+			tc.onRecord(r)
+		}
+	}
+	tc.partitions = append(tc.partitions, p)
+}
+
+func (tc *testCluster) routing() state.Routing {
+	return tc.partition(1).engine.Begin(tc.partition(1).state(), tc.now).Routing()
 }
 
 func (tc *testCluster) partition(n int32) *testPartition { return tc.partitions[n-1] }

@@ -109,18 +109,6 @@ func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message, 
 	return n.Instance.Key
 }
 
-// ReleaseStartLock releases the correlation key of an instance that ends or migrates to another process. The oldest
-// buffered message that was blocked by it then starts the latest version of the process.
-func ReleaseStartLock(tx *Tx, p *state.Process, ended *Model) {
-	tx.State.Messages.UnlockStart(p.Tenant, p.ProcessID, p.CorrelationKey)
-	after := int64(0)
-	// Older messages may be pending if another version has start events for them, or if they waited for a business id.
-	if tx.Definitions.latestKey(p.Tenant, p.ProcessID) == ended.Definition.Key && !tx.Options().UniqueBusinessIDs {
-		after = p.StartedBy
-	}
-	startPendingMessage(tx, p.Tenant, p.ProcessID, p.CorrelationKey, after)
-}
-
 // startPendingMessage starts a process with the oldest message above after that waited for a start lock, which is free.
 func startPendingMessage(tx *Tx, tenant, processID, correlationKey string, after int64) {
 	model := tx.Definitions.ReadableModel(tx.Definitions.latestKey(tenant, processID))

@@ -78,7 +78,7 @@ func onProcessEnded(tx *Tx, n *Node, finalState string) {
 	tx.Definitions.ReleaseIfUnused(n.Model.Definition)
 	replyWithResult(tx, n, p, finalState)
 	if p.CorrelationKey != "" {
-		ReleaseStartLock(tx, p, n.Model)
+		ReleaseStartLock(tx, p, n.Model, "")
 	}
 	if p.ParentElement != 0 {
 		onCalledInstanceEnded(tx, n, p, finalState)

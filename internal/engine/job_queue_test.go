@@ -12,7 +12,6 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/record"
-	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // commandDriver routes commands as a cluster does and runs until idle after each.
@@ -39,7 +38,7 @@ func (d commandDriver) submit(cmd engine.Command) uint64 {
 	case commands.ByKey:
 		partition = engine.PartitionOf(route.Key)
 	case commands.ByCorrelation:
-		partition = state.NewRouting(1, int32(len(d.partitions))).CorrelationPartition(route.CorrelationKey)
+		partition = d.routing().CorrelationPartition(route.CorrelationKey)
 	}
 	return d.send(partition, cmd)[0]
 }

@@ -52,6 +52,9 @@ const (
 	KindBatchItemRequest  = 21
 	kindBatchItemResult   = 22
 	kindReservation       = 30
+	kindStartLockRelease  = 40
+	kindPartitionSeed     = 41
+	kindRoutingChange     = 42
 )
 
 // newPartitionMessage returns an empty message of a kind that this package handles, or nil.
@@ -75,6 +78,12 @@ func newPartitionMessage(kind byte) PartitionMessage {
 		return new(signalMessage)
 	case kindReservation:
 		return new(reservation)
+	case kindStartLockRelease:
+		return new(startLockRelease)
+	case kindPartitionSeed:
+		return new(partitionSeed)
+	case kindRoutingChange:
+		return new(routingChange)
 	case kindPublication:
 		return new(publication)
 	case kindBatchItemResult:

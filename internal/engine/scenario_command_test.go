@@ -15,7 +15,6 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/engine/modification"
-	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // arguments holds the arguments of a scenario command. A first argument without a value is the subject.
@@ -174,7 +173,7 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 	case "create":
 		return s.parseCreate(a)
 	case "publish":
-		return state.NewRouting(1, int32(len(s.partitions))).CorrelationPartition(a.text("key")), &engine.PublishMessage{
+		return s.routing().CorrelationPartition(a.text("key")), &engine.PublishMessage{
 			Name:           a.subject,
 			CorrelationKey: a.text("key"),
 			ID:             a.text("id"),
@@ -182,7 +181,7 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 			Variables:      a.input,
 		}, nil
 	case "correlate":
-		return state.NewRouting(1, int32(len(s.partitions))).CorrelationPartition(a.text("key")), &engine.CorrelateMessage{
+		return s.routing().CorrelationPartition(a.text("key")), &engine.CorrelateMessage{
 			Name:           a.subject,
 			CorrelationKey: a.text("key"),
 			Variables:      a.input,

@@ -100,6 +100,9 @@ func (sc *Scheduler) runSlice(root int64) {
 // runIsolatedStep runs a single step that belongs to no process instance, so that a panic can be attributed to it.
 func (sc *Scheduler) runIsolatedStep(queue *stepQueue) {
 	steps := sc.dequeueRow(queue)
+	if len(steps) == 0 { // Repartition has moved them
+		return
+	}
 	if len(steps) > 1 {
 		sc.EnqueueFront(queue.root, steps[1:])
 	}

@@ -302,7 +302,7 @@ func (s *simulation) command(partition int32, snap *stateSnapshot) (int32, engin
 		return partition, s.taskCommand(key)
 	case 6:
 		key := fmt.Sprintf("k%d", s.r.IntN(3))
-		to := state.NewRouting(1, int32(len(s.cluster.partitions))).CorrelationPartition(key)
+		to := s.cluster.routing().CorrelationPartition(key)
 		name := []string{"m0", "m1", "m2", "begin", "em0", "em1", "em2"}[s.r.IntN(7)]
 		if s.r.IntN(3) == 0 {
 			return to, &engine.CorrelateMessage{Name: name, CorrelationKey: key, Variables: s.vars()}

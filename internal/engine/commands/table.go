@@ -281,6 +281,8 @@ var table = indexByType(
 	}, func(*engine.Tx, *engine.ResetClock) []identity.Subject { return wildcardSubject }),
 
 	command(func(*engine.OffsetClock) Traits { return Traits{Route: Route{To: AllPartitions}} }, nil),
+	command(func(*engine.AddPartition) Traits { return Traits{} }, nil),
+	command(func(*engine.EnablePartition) Traits { return Traits{} }, nil),
 	command(func(*engine.Purge) Traits { return Traits{Route: Route{To: AllPartitions}} }, nil),
 	command(func(c *engine.RaiseSecretIncident) Traits { return Traits{Route: byKey(c.Key)} }, nil),
 	command(func(*engine.ReturnJobs) Traits { return Traits{} }, nil),

@@ -58,8 +58,7 @@ func (m *plan) moveProcess() {
 	tx := m.tx
 	p := tx.Instances.Process(m.root.Instance.Key)
 	if p.CorrelationKey != "" && p.ProcessID != m.to.Definition.ID {
-		engine.ReleaseStartLock(tx, p, m.from)
-		tx.State.Messages.LockStart(p.Tenant, m.to.Definition.ID, p.CorrelationKey, p.Key)
+		engine.ReleaseStartLock(tx, p, m.from, m.to.Definition.ID)
 	}
 	if id := p.ScopedBusinessID(); id.ID != "" && p.Parent == 0 && id.ProcessID != m.to.Definition.ID {
 		engine.ReleaseBusinessID(tx, p)

@@ -134,8 +134,9 @@ func (m *plan) checkUniqueness() {
 	switch {
 	case id.ID == "" || p.Parent != 0 || !m.tx.Options().UniqueBusinessIDs:
 	case p.BusinessIDPartition != 0:
-		m.addProblem("The instance was started by a message, and its unique business id '%s' is reserved on another "+
-			"partition. It can only be migrated to another version of process '%s'.", id.ID, p.ProcessID)
+		m.addProblem("The instance's unique business id '%s' is reserved on another partition, because a message "+
+			"started it or it was imported. It can only be migrated to another version of process '%s'.",
+			id.ID, p.ProcessID)
 	case m.tx.State.BusinessIDs.Holder(id) != 0:
 		m.addProblem("Process '%s' already has an active instance with the business id '%s'.", target, p.BusinessID)
 	}

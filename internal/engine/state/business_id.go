@@ -1,5 +1,7 @@
 package state
 
+import "github.com/tutti-io/tutti/internal/storage/codec"
+
 // BusinessIDs indexes the business ids in use and the messages that wait for one to become free.
 type BusinessIDs struct{ tx *Tx }
 
@@ -38,9 +40,14 @@ func (bs *BusinessIDs) waiterKey(id BusinessID, since, message int64) []byte {
 	return appendKey(appendKey(bs.prefix(tableBusinessIDWaiter, id), since), message)
 }
 
-// AddWaiter records that a buffered message, possibly of another partition, has waited for id since the given time.
-func (bs *BusinessIDs) AddWaiter(id BusinessID, since, message int64) {
-	bs.tx.putIndex(bs.waiterKey(id, since, message))
+// waiter is the value of a waiting message.
+type waiter struct{ partition int32 }
+
+func (w *waiter) Fields(c *codec.Codec) { c.Int32(&w.partition) }
+
+// AddWaiter records that a message, which is buffered on a partition, has waited for id since the given time.
+func (bs *BusinessIDs) AddWaiter(id BusinessID, since, message int64, partition int32) {
+	bs.tx.put(bs.waiterKey(id, since, message), &waiter{partition})
 }
 
 // RemoveWaiter reverses AddWaiter.
@@ -48,11 +55,13 @@ func (bs *BusinessIDs) RemoveWaiter(id BusinessID, since, message int64) {
 	bs.tx.delete(bs.waiterKey(id, since, message))
 }
 
-// OldestWaiter returns the message that has waited longest for id, or 0.
-func (bs *BusinessIDs) OldestWaiter(id BusinessID) (since, message int64) {
-	bs.tx.scan(bs.prefix(tableBusinessIDWaiter, id), func(k, _ []byte) bool {
+// OldestWaiter returns the message that has waited longest for id, or 0. partition is 0 if it was not recorded.
+func (bs *BusinessIDs) OldestWaiter(id BusinessID) (since, message int64, partition int32) {
+	var w waiter
+	bs.tx.scan(bs.prefix(tableBusinessIDWaiter, id), func(k, v []byte) bool {
 		since, message = keyAt(k, len(k)-16), lastKey(k)
+		mustDecode(v, &w)
 		return false
 	})
-	return since, message
+	return since, message, w.partition
 }

@@ -217,7 +217,7 @@ type Process struct {
 	Starts         []Start // elements to activate after the start listeners
 	Modifications  int32   // number of modifications applied so far
 
-	BusinessIDPartition int32 // partition that reserved the business id under StartedBy; 0 if it is indexed here
+	BusinessIDPartition int32 // other partition that has reserved the business id; 0 if it is indexed here
 	HasAgents           bool  // it has agent instances
 }
 

@@ -125,7 +125,13 @@ func (ms *Messages) IsStartLocked(tenant, processID, correlationKey string) bool
 	return ms.tx.has(ms.startLockKey(tenant, processID, correlationKey))
 }
 
-// UnlockStart reverses LockStart.
-func (ms *Messages) UnlockStart(tenant, processID, correlationKey string) {
-	ms.tx.delete(ms.startLockKey(tenant, processID, correlationKey))
+// UnlockStart reverses LockStart and reports whether instance held the lock.
+func (ms *Messages) UnlockStart(tenant, processID, correlationKey string, instance int64) bool {
+	var holder reference
+	key := ms.startLockKey(tenant, processID, correlationKey)
+	if !ms.tx.get(key, &holder) || holder.Key != instance {
+		return false
+	}
+	ms.tx.delete(key)
+	return true
 }

@@ -31,3 +31,15 @@ func (r Routing) CorrelationPartition(key string) int32 {
 	}
 	return r.First + int32(h%uint32(r.LastCorrelating-r.First+1))
 }
+
+// Redistributed returns the routing over total partitions to which a stopped cluster can move its correlation state.
+//
+// The number of correlating partitions is a multiple of the previous one, so no correlation key moves to a lower
+// partition. Later messages thus have higher keys than the moved ones, and keys remain the order of publication.
+func (r Routing) Redistributed(total int32) Routing {
+	r.LastCreating, r.Partitions = total, total
+	if count := r.LastCorrelating - r.First + 1; count < total {
+		r.First, r.LastCorrelating = 2, 1+(total-1)/count*count
+	}
+	return r
+}
