@@ -31,7 +31,13 @@ func (c *Cluster) openMember() (err error) {
 	if c.lock, err = datadir.LockCache(o.Data); err != nil {
 		return err
 	}
-	c.maintenance = maintenance.New(maintenance.Options{Database: sharedDatabase{c}, Backups: o.Backups, Logger: o.Logger})
+	c.maintenance = maintenance.New(maintenance.Options{
+		Dir: o.Data, Database: sharedDatabase{c}, Backups: o.Backups, Logger: o.Logger,
+		Partitions: func() int32 { return c.node().PartitionCount() },
+	})
+	if err := c.maintenance.Load(); err != nil {
+		return err
+	}
 	if err := c.joinWithRetry(cmp.Or(o.Database.Context, context.Background())); err != nil {
 		return err
 	}
@@ -108,10 +114,20 @@ func (c *Cluster) rejoinLoop() {
 // SharedSetupKey returns a key for [Cluster.SetSetupKey] that is the same on all nodes, or "" without a database.
 func (c *Cluster) SharedSetupKey() string { return c.node().SharedSetupKey() }
 
+// AddPartitions grows a cluster on a database to total partitions. After an error, another call continues the work.
+func (c *Cluster) AddPartitions(ctx context.Context, total int32) error {
+	return c.node().AddPartitions(ctx, total)
+}
+
+// LeadsFirstPartition reports whether this node leads partition 1, and thus runs the tasks of the whole cluster.
+func (c *Cluster) LeadsFirstPartition() bool { return c.node().LeadsFirstPartition() }
+
 // sharedDatabase implements maintenance.Database across generations.
 type sharedDatabase struct{ c *Cluster }
 
 func (d sharedDatabase) Control() datadir.Control { return d.c.node().Control() }
+
+func (d sharedDatabase) NodeID() int64 { return d.c.node().NodeID() }
 
 func (d sharedDatabase) Administer(ctx context.Context, change func(database.Admin) error) error {
 	g := d.c.serving.Load()

@@ -99,7 +99,7 @@ func (c *Cluster) reopen(replace func(keyFloor int64) error) (err error) {
 		return err
 	}
 	o := c.options
-	o.RebuildSearch, o.NoUpgradeCopy = false, true
+	o.RebuildSearch, o.NoUpgradeCopy, o.Partitions = false, true, int(old.inner.PartitionCount())
 	next, err := c.openGeneration(o)
 	if err != nil {
 		return err

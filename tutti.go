@@ -38,8 +38,8 @@ import (
 type Options struct {
 	// Data is the path of the data directory, which is created if needed. If empty, all data is kept in memory.
 	Data string
-	// Partitions is the number of partitions, from 1 (the default) to 1024. It cannot be changed for an existing data
-	// directory.
+	// Partitions is the number of partitions, up to 1024. The default is that of an existing data directory, where it
+	// cannot be changed, or 1.
 	Partitions int
 	// Logger receives the cluster's log. The default is slog.Default().
 	Logger *slog.Logger
@@ -179,11 +179,8 @@ func Open(o Options) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	if o.Partitions == 0 && o.Database == nil {
-		o.Partitions = 1
-	}
-	if o.Partitions < 0 || o.Partitions > 1024 {
-		return nil, fmt.Errorf("expected 1 to 1024 partitions, found %d", o.Partitions)
+	if o.Partitions < 0 || o.Partitions > cluster.MaxPartitions {
+		return nil, fmt.Errorf("expected 1 to %d partitions, found %d", cluster.MaxPartitions, o.Partitions)
 	}
 	if o.Logger == nil {
 		o.Logger = slog.Default()
@@ -223,7 +220,8 @@ func (c *Cluster) openSingleNode() (err error) {
 		}
 	}
 	c.maintenance = maintenance.New(maintenance.Options{
-		Dir: o.Data, Partitions: int32(o.Partitions), Backups: o.Backups, Logger: o.Logger, Reopen: c.reopen,
+		Dir: o.Data, Backups: o.Backups, Logger: o.Logger, Reopen: c.reopen,
+		Partitions:    func() int32 { return c.node().PartitionCount() },
 		SetRecovering: func(recovering bool) { c.node().SetRecovering(recovering) },
 	})
 	if err := c.maintenance.Load(); err != nil {

@@ -37,6 +37,7 @@ func TestStore(t *testing.T) {
 				"cancellation":        testCancellation,
 				"unsupported uploads": testUnsupportedUploads,
 				"large upload":        testLargeUpload,
+				"backup files":        testBackupFiles,
 			} {
 				t.Run(name, func(t *testing.T) { test(t, newFixture(t, config, b.external)) })
 			}

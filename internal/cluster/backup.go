@@ -20,14 +20,11 @@ var ErrNoBackup = errors.New("no backup was made")
 // journal files can be hard-linked.
 const stagingDirPrefix = "backup-under-way"
 
-// Backup writes a consistent snapshot of the data directory to w as a tar archive while the cluster keeps running. It
+// Backup writes a consistent snapshot of all data to w as a tar archive while the cluster keeps running. It
 // includes every command that any node acknowledged before the call. A truncated archive fails to restore.
 func (c *Cluster) Backup(ctx context.Context, w io.Writer) error {
 	if c.opts.Dir == "" {
 		return fmt.Errorf("%w: the cluster keeps everything in memory", ErrNoBackup)
-	}
-	if c.member != nil {
-		return fmt.Errorf("%w: back up the database instead", ErrNoBackup)
 	}
 	if !c.snapshots.backupMu.TryLock() {
 		return fmt.Errorf("%w: another backup is in progress", ErrNoBackup)
@@ -37,13 +34,14 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error {
 	defer cancel()
 	err := c.WaitApplied(ctx)
 	var dir string
+	var partitions int32
 	if err == nil {
-		dir, err = c.snapshots.stage(ctx)
+		dir, partitions, err = c.snapshots.stage(ctx)
 	}
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrNoBackup, err)
 	}
-	if err := c.snapshots.archive(backupWriter{w, c}, dir); err != nil {
+	if err := c.snapshots.archive(backupWriter{w, c}, dir, partitions); err != nil {
 		return fmt.Errorf("writing the backup: %w", err)
 	}
 	return nil
@@ -57,25 +55,32 @@ type snapshotter struct {
 }
 
 // stage copies the stores into a new staging directory, so that a slow reader of the archive holds no lock on them.
-func (s *snapshotter) stage(ctx context.Context) (dir string, err error) {
-	if err := s.checkSpace(); err != nil {
-		return "", err
+func (s *snapshotter) stage(ctx context.Context) (dir string, partitions int32, err error) {
+	s.trimMu.Lock() // also makes Close wait
+	defer s.trimMu.Unlock()
+	if s.c.background.IsStopping() {
+		return "", 0, ErrStopped
 	}
 	if dir, err = os.MkdirTemp(s.c.opts.Dir, stagingDirPrefix+"-"); err != nil {
-		return "", err
+		return "", 0, err
 	}
-	if err = s.copyStores(ctx, dir); err != nil {
+	if s.c.member != nil {
+		partitions, err = s.c.member.session.Admin.Export(ctx, dir)
+	} else {
+		partitions, err = s.c.opts.Partitions, s.copyStores(ctx, dir)
+	}
+	if err != nil {
 		err = errors.Join(err, os.RemoveAll(dir))
 	}
-	return dir, err
+	return dir, partitions, err
 }
 
 // archive writes a staging directory to w and removes the directory.
-func (s *snapshotter) archive(w io.Writer, dir string) error {
+func (s *snapshotter) archive(w io.Writer, dir string, partitions int32) error {
 	metadata := backup.Manifest{
 		TakenAt:    time.UnixMilli(s.c.opts.Now()),
 		Version:    s.c.opts.Version,
-		Partitions: s.c.opts.Partitions,
+		Partitions: partitions,
 	}
 	return errors.Join(backup.Write(w, metadata, os.DirFS(dir)), os.RemoveAll(dir))
 }
@@ -95,10 +100,9 @@ func (s *snapshotter) checkSpace() error {
 // copyStores copies the read model and then the journal. Trimming is paused so that the journal keeps the batches that
 // the read model's copy lacks.
 func (s *snapshotter) copyStores(ctx context.Context, dir string) error {
-	s.trimMu.Lock()
-	defer s.trimMu.Unlock()
-	ctx, cancel := s.c.background.WithStop(ctx) // Close waits for this function
-	defer cancel()
+	if err := s.checkSpace(); err != nil {
+		return err
+	}
 	if err := s.c.store.Copy(ctx, filepath.Join(dir, "read.db")); err != nil {
 		return err
 	}

@@ -103,9 +103,6 @@ type Cluster struct {
 // Open opens the stores, replays the journal into the read model and starts the partitions. With a database it joins
 // the cluster instead, and may return a *JoinError.
 func Open(o Options) (*Cluster, error) {
-	if o.Partitions < 1 && o.Database == nil {
-		o.Partitions = 1
-	}
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
@@ -242,12 +239,7 @@ func (c *Cluster) close() error {
 	c.background.Wait()
 	c.snapshots.trimMu.Lock() // wait for a running snapshot
 	defer c.snapshots.trimMu.Unlock()
-	if c.store != nil {
-		errs = append(errs, c.store.Close())
-	}
-	if c.journal != nil {
-		errs = append(errs, c.journal.Close())
-	}
+	errs = append(errs, storeOpener{c}.closeStores())
 	c.disk.Close()
 	return errors.Join(errs...)
 }

@@ -23,7 +23,17 @@ func (c *Cluster) SetRecovering(recovering bool) {
 }
 
 // Control returns the operational state of a cluster on a database.
-func (c *Cluster) Control() datadir.Control { return c.member.membership().Control }
+func (c *Cluster) Control() datadir.Control {
+	current := c.member.membership()
+	control := current.Control
+	if r := &control.Restore; r.Node != 0 && current.Node(r.Node) == nil {
+		r.HasFailed = true
+	}
+	return control
+}
+
+// NodeID returns the id of this node in its current database session.
+func (c *Cluster) NodeID() int64 { return c.member.id }
 
 // Administer calls change with the administrative interface of the database, and then notifies all nodes.
 func (c *Cluster) Administer(ctx context.Context, change func(database.Admin) error) error {

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -28,10 +29,11 @@ func (c storeOpener) openStores() (err error) {
 	}); err != nil {
 		return err
 	}
-	id, err := c.journal.EnsureIdentity(c.opts.Partitions)
+	id, err := c.journal.EnsureIdentity(max(1, c.opts.Partitions))
 	if err != nil {
 		return err
 	}
+	c.opts.Partitions = cmp.Or(c.opts.Partitions, id.Partitions)
 	if id.Partitions != c.opts.Partitions { // routing depends on the partition count
 		return fmt.Errorf("the data directory was made with %d partitions, but the setting is %d; the number cannot be "+
 			"changed: start with --partitions %d",
@@ -66,6 +68,17 @@ func (c storeOpener) openStores() (err error) {
 		}
 	}
 	return nil
+}
+
+// closeStores closes the stores that are open.
+func (c storeOpener) closeStores() (err error) {
+	if c.store != nil {
+		err = c.store.Close()
+	}
+	if c.journal != nil {
+		err = errors.Join(err, c.journal.Close())
+	}
+	return err
 }
 
 // forkIdentity assigns a new cluster id after a restore or a forced rebuild, where history diverges from other copies.

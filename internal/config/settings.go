@@ -109,7 +109,7 @@ var serverSettings = []setting{
 		name: "backup.dir", flag: "backup-dir",
 		aliases: []string{"camunda.data.primary-storage.backup.filesystem.base-path",
 			"camunda.data.backup.filesystem.base-path", "zeebe.broker.data.backup.filesystem.base-path"},
-		usage: "directory for scheduled and on-demand backups, preferably on another disk",
+		usage: "directory on another disk, or s3://, gs:// or azblob:// URL, for scheduled and on-demand backups",
 		set:   optionalStringSetter(func(c *Config) *string { return &c.BackupDir }),
 	},
 	{

@@ -6,6 +6,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/tutti-io/tutti/internal/cluster/database"
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/postgres/readmodel"
 	"github.com/tutti-io/tutti/internal/storage/datadir"
 	"github.com/tutti-io/tutti/internal/storage/journal"
@@ -42,11 +44,34 @@ func (a admin) Purge(ctx context.Context, modify func(*datadir.Control) error) e
 	})
 }
 
+func (a admin) Restore(ctx context.Context, image database.Image, modify func(*datadir.Control) error) error {
+	return a.replaceData(ctx, modify, func(tx pgx.Tx, _ int32) error { return importImage(ctx, tx, image, nil) })
+}
+
+func (a admin) Export(ctx context.Context, dir string) (int32, error) {
+	return a.db.Export(ctx, dir, nil)
+}
+
+func (a admin) CreatePartitions(ctx context.Context, total int32) error {
+	return a.explain(a.db.withClusterLock(ctx, func(tx pgx.Tx) error {
+		if _, err := tx.Exec(ctx, a.guard); err != nil {
+			return err
+		}
+		return createPartitions(ctx, tx, total)
+	}))
+}
+
 // replaceData deletes all data and calls fill with the previous number of partitions, in one transaction.
 func (a admin) replaceData(
 	ctx context.Context, modify func(*datadir.Control) error, fill func(tx pgx.Tx, partitions int32) error,
 ) error {
 	err := a.db.withClusterLock(ctx, func(tx pgx.Tx) error {
+		var isLocked bool
+		if err := tx.QueryRow(ctx, "SELECT pg_try_advisory_xact_lock("+exportLock+")").Scan(&isLocked); err != nil {
+			return err
+		} else if !isLocked {
+			return engine.Reject(engine.InvalidState, "A backup is running. Nothing was changed. Wait for it to finish.")
+		}
 		// Every transaction of a session reads this table first, so none overlaps with this one.
 		if _, err := tx.Exec(ctx, "LOCK tutti.cluster"); err != nil {
 			return err

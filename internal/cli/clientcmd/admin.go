@@ -173,6 +173,9 @@ func restoreBackup(ctx context.Context, s *session, id int64) error {
 	}
 	for tick := time.Tick(adminPollInterval); ; <-tick {
 		restore, err := s.client.GetRestoreStatus(ctx)
+		if errors.Is(err, client.ErrUnavailable) && ctx.Err() == nil { // the restore has locked the database
+			continue
+		}
 		if err != nil && !errors.Is(err, client.ErrNotFound) {
 			return fmt.Errorf("the restore has started, but its status cannot be read: %w", err)
 		}

@@ -31,19 +31,35 @@ func (s *server) openBackupStore(build management.Build) error {
 	case s.cfg.Data == config.InMemory:
 		return errors.New("data in memory cannot be backed up: unset tutti.backup.dir or set a data directory")
 	}
-	if isInsideDir(s.cfg.Data, dir) {
-		return fmt.Errorf("backup directory %s is inside the data directory and would be lost with it: use another disk", dir)
-	}
-	s.backups, err = backup.OpenRepository(backup.Options{
-		Dir:          dir,
+	o := backup.Options{
+		IsShared:     s.cfg.Database != "" || isBucketURL(dir),
 		WriteArchive: s.backup,
-		Spare:        func() uint64 { return disk.Spare(dir) },
 		Retention:    s.cfg.BackupRetention,
 		Version:      build.Version,
-		Partitions:   int32(max(1, s.cfg.Partitions)),
+		Partitions:   s.partitionCount,
+		RunsSchedule: func() bool { return s.cluster.LeadsFirstPartition() },
 		Logger:       slog.Default(),
-	})
+	}
+	switch {
+	case isBucketURL(dir):
+		o.Bucket, _, err = openBucket(dir, false)
+	case isInsideDir(s.cfg.Data, dir):
+		err = fmt.Errorf("backup directory %s is inside the data directory and would be lost with it: use another disk", dir)
+	default:
+		o.Dir, o.Spare = dir, func() uint64 { return disk.Spare(dir) }
+	}
+	if err == nil {
+		s.backups, err = backup.OpenRepository(o)
+	}
 	return err
+}
+
+// partitionCount returns 1 while the server starts, when every backup fails.
+func (s *server) partitionCount() int32 {
+	if _, c := s.lifecycle.get(); c != nil {
+		return int32(c.PartitionCount())
+	}
+	return 1
 }
 
 func isInsideDir(dir, name string) bool {

@@ -52,12 +52,21 @@ func (s *server) Move(ctx context.Context, partition, node int32) error {
 	return c.MovePartition(ctx, partition, node)
 }
 
+// AddPartitions implements management.Cluster.
+func (s *server) AddPartitions(ctx context.Context, total int32) error {
+	state, c := s.lifecycle.get()
+	if state != serving {
+		return errNotServing
+	}
+	return c.AddPartitions(ctx, total)
+}
+
 func clusterCommand() *cobra.Command {
 	var url string
 	c := &cobra.Command{
 		Use:   "cluster",
 		Short: "Show and manage cluster nodes",
-		Long:  "List the nodes of a cluster, or transfer a partition's leadership. To remove a node, stop it.",
+		Long:  "List the nodes of a cluster, transfer leadership or add partitions. To remove a node, stop it.",
 		Args:  cobra.NoArgs,
 		RunE:  func(c *cobra.Command, _ []string) error { return requestAndPrintNodes(c, http.MethodGet, url, "") },
 	}
@@ -71,14 +80,28 @@ func clusterCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			return requestAndPrintNodes(c, http.MethodPost, url, "/partitions/"+args[0]+"/leader/"+args[1])
 		},
+	}, &cobra.Command{
+		Use:   "add-partitions TOTAL",
+		Short: "Grow a running cluster to TOTAL partitions",
+		Long: `Add partitions for new process instances to a cluster on PostgreSQL. Partitions cannot be removed.
+If the command is interrupted, run it again.`,
+		Example: "  tutti cluster add-partitions 25",
+		Args:    cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error {
+			return requestAndPrintNodes(c, http.MethodPost, url, "/partition-count/"+args[0])
+		},
 	})
 	return c
 }
 
 // requestAndPrintNodes sends a request to /actuator/cluster and prints the resulting node list.
 func requestAndPrintNodes(c *cobra.Command, method, url, path string) error {
-	ctx, cancel := context.WithTimeoutCause(c.Context(), 30*time.Second,
-		errors.New("no response within 30 s: try another node"))
+	timeout := 30 * time.Second
+	if method == http.MethodPost {
+		timeout = 10 * time.Minute
+	}
+	ctx, cancel := context.WithTimeoutCause(c.Context(), timeout,
+		fmt.Errorf("no response within %s: try another node", timeout))
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(url, "/")+"/actuator/cluster"+path, nil)
 	if err != nil {

@@ -24,6 +24,6 @@ func AddTo(root *cobra.Command, build management.Build) {
 		rootFlag.Hidden = !slices.Contains(commonFlags, f.Name)
 		root.Flags().AddFlag(&rootFlag)
 	})
-	root.AddCommand(serve, demoCommand(build), benchCommand(), backupCommand(), restoreCommand(), verifyDataCommand(),
-		clusterCommand(), databaseCommand(), healthCommand(), apiCoverageCommand())
+	root.AddCommand(serve, demoCommand(build), benchCommand(), backupCommand(build.Version), restoreCommand(),
+		verifyDataCommand(), clusterCommand(), databaseCommand(), healthCommand(), apiCoverageCommand())
 }

@@ -1,10 +1,8 @@
 package servercmd
 
 import (
-	"bufio"
+	"errors"
 	"fmt"
-	"io"
-	"os"
 	"strings"
 	"time"
 
@@ -18,15 +16,26 @@ func restoreCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "restore FILE",
 		Short: "Restore a backup",
-		Long: `Restore a backup into an empty or new data directory. Use "-" for standard input. The backup may
-be gzip-compressed.
+		Long: `Restore a backup into an empty or new data directory. FILE is a path, "-" for standard input, or an
+s3://, gs:// or azblob:// URL. The backup may be gzip-compressed.
 
 The backup is unpacked to a temporary directory, and its checksums, journal, read model and
-documents are verified. If verification fails, the data directory is left unchanged.`,
+documents are verified. If verification fails, the data directory is left unchanged.
+
+If a database is configured and --data is not given, restore into that database, in one transaction.
+It must not have a cluster yet. FILE may then also be the data directory of a stopped server.`,
 		Example: `  tutti restore tutti-monday.tar --data restored
-  tutti --data restored`,
+  tutti restore --database postgres://tutti@db/tutti /var/lib/tutti`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
+			switch cfg, _, err := config.Load(configSources(c)); {
+			case err != nil:
+				return err
+			case cfg.Database != "" && !c.Flags().Changed("data"):
+				return restoreIntoDatabase(c, cfg, args[0])
+			case c.Flags().Changed("partitions"):
+				return errors.New("--partitions requires --database: a data directory keeps the partitions of the backup")
+			}
 			dir, err := configuredDataDir(c)
 			if err != nil {
 				return err
@@ -40,16 +49,16 @@ documents are verified. If verification fails, the data directory is left unchan
 			if err != nil {
 				return fmt.Errorf("nothing was restored: %w", err)
 			}
-			for _, warning := range data.Warnings {
-				fmt.Fprintf(c.ErrOrStderr(), "Warning (already present when the backup was taken): %v\n", warning)
-			}
+			printWarnings(c, data.Warnings)
 			out := c.OutOrStdout()
 			fmt.Fprintf(out, "Restored %s from a backup %s: %s.\n", dir, describeBackup(backup), describeContents(data))
-			_, err = fmt.Fprintf(out, "Start with: tutti --data %s%s\n", dir, partitionsFlag(data.Partitions))
+			_, err = fmt.Fprintf(out, "Start with: tutti --data %s\n", dir)
 			return err
 		},
 	}
 	addDataDirFlags(c)
+	addDatabaseFlags(c, "data")
+	c.Flags().String("partitions", "", "with a database: number of partitions; default: 13, or the backup's if higher")
 	return c
 }
 
@@ -96,14 +105,6 @@ func configuredDataDir(c *cobra.Command) (string, error) {
 	return cfg.Data, nil
 }
 
-// openBackup opens the named backup file, or standard input for "-".
-func openBackup(c *cobra.Command, name string) (io.ReadCloser, error) {
-	if name == "-" {
-		return io.NopCloser(bufio.NewReader(c.InOrStdin())), nil
-	}
-	return os.Open(name)
-}
-
 // checkBackup verifies a backup and prints a summary.
 func checkBackup(c *cobra.Command, name string) error {
 	from, err := openBackup(c, name)
@@ -146,10 +147,8 @@ func countOf(n int64, noun string) string {
 	return fmt.Sprintf("%d %ss", n, noun)
 }
 
-// partitionsFlag returns the flag needed to serve the restored data, or "" for the default.
-func partitionsFlag(partitions int) string {
-	if partitions == config.Default().Partitions {
-		return ""
+func printWarnings(c *cobra.Command, warnings []error) {
+	for _, warning := range warnings {
+		fmt.Fprintf(c.ErrOrStderr(), "Warning (already present when the backup was taken): %v\n", warning)
 	}
-	return fmt.Sprintf(" --partitions %d", partitions)
 }

@@ -114,6 +114,12 @@ type Admin interface {
 	UpdateControl(ctx context.Context, modify func(*datadir.Control) error) error
 	// Purge changes the operational state and deletes all data, which ends the sessions of all nodes.
 	Purge(ctx context.Context, modify func(*datadir.Control) error) error
+	// Restore is like Purge, but replaces the data with an image.
+	Restore(ctx context.Context, image Image, modify func(*datadir.Control) error) error
+	// Export writes one consistent state of the cluster to the empty directory dir, as a data directory.
+	Export(ctx context.Context, dir string) (partitions int32, err error)
+	// CreatePartitions creates the missing leases and logs of the partitions 1 to total.
+	CreatePartitions(ctx context.Context, total int32) error
 	// CollectGarbage deletes abandoned uploads and the content of deleted snapshots and documents.
 	CollectGarbage(ctx context.Context) error
 }

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"sync"
 	"time"
 
@@ -21,9 +22,9 @@ import (
 
 // Options configures a Controller.
 type Options struct {
-	Dir        string // locked data directory; empty for a cluster in memory
-	Partitions int32
-	Database   Database           // nil for a single node; otherwise Dir, SetRecovering and Reopen are not used
+	Dir        string // locked data or cache directory; empty for a cluster in memory
+	Partitions func() int32
+	Database   Database           // nil for a single node; otherwise SetRecovering and Reopen are not used
 	Backups    *backup.Repository // nil without a backup directory
 	Logger     *slog.Logger
 
@@ -39,6 +40,8 @@ type Database interface {
 	Control() datadir.Control
 	// Administer calls change and returns when this node has applied the result.
 	Administer(ctx context.Context, change func(database.Admin) error) error
+	// NodeID returns the id of this node, which changes when it joins the cluster again.
+	NodeID() int64
 }
 
 // Controller executes changes. It is safe for concurrent use.
@@ -57,8 +60,11 @@ func New(o Options) *Controller { return &Controller{opts: o, background: servic
 
 // Load reads the control file and finishes a purge or restore that is pending. The stores must be closed.
 func (c *Controller) Load() (err error) {
-	if c.opts.Dir == "" || c.opts.Database != nil {
+	if c.opts.Dir == "" {
 		return nil
+	}
+	if c.opts.Database != nil {
+		return os.RemoveAll(datadir.IncomingDir(c.opts.Dir))
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -116,7 +122,7 @@ func (c *Controller) administer(change func(context.Context, database.Admin) err
 
 // beginChange locks changeMu, unless it returns an error.
 func (c *Controller) beginChange() (none datadir.Change, _ error) {
-	if !c.changeMu.TryLock() {
+	if r := c.State().Restore; r.Node != 0 && !r.HasFailed || !c.changeMu.TryLock() {
 		return none, engine.Reject(engine.InvalidState,
 			"Another purge, restore or mode change is running. Wait for it to finish.")
 	}
@@ -128,6 +134,9 @@ func (c *Controller) beginChange() (none datadir.Change, _ error) {
 }
 
 var errStopping = engine.Reject(engine.Unavailable, "The server is stopping. Nothing was changed.")
+
+var errConcurrentChange = engine.Reject(engine.InvalidState,
+	"Another node has just changed the cluster. Check its state and retry.")
 
 // commitChange stores a change together with its effect.
 func (c *Controller) commitChange(change datadir.Change, modify func(*datadir.Control)) error {
@@ -146,10 +155,10 @@ func (c *Controller) commitChange(change datadir.Change, modify func(*datadir.Co
 func completing(change datadir.Change, modify func(*datadir.Control)) func(*datadir.Control) error {
 	return func(s *datadir.Control) error {
 		if s.LastChange.ID >= change.ID {
-			return engine.Reject(engine.InvalidState, "Another node has just changed the cluster. Check its state and retry.")
+			return errConcurrentChange
 		}
 		change.CompletedAt = time.Now().UTC()
-		s.LastChange = change
+		s.LastChange, s.Restore = change, datadir.SharedRestore{}
 		modify(s)
 		return nil
 	}

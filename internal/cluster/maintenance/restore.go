@@ -32,6 +32,9 @@ type RestoreStatus struct {
 
 // RestoreStatus returns the running or failed restore, or nil.
 func (c *Controller) RestoreStatus() *RestoreStatus {
+	if c.opts.Database != nil {
+		return c.sharedRestoreStatus()
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.restore
@@ -40,16 +43,15 @@ func (c *Controller) RestoreStatus() *RestoreStatus {
 // BeginRestore starts to replace the data with a backup in the background. The node must be in the mode RECOVERING. If
 // the backup fails verification, the node keeps its data and that mode.
 func (c *Controller) BeginRestore(selection Selection, dryRun bool) (s RestoreStatus, err error) {
-	if c.opts.Database != nil {
-		return s, engine.Reject(engine.InvalidArgument,
-			"A multi-node cluster cannot be restored while it runs. Stop all nodes and run tutti restore.")
-	}
 	if s.Change, err = c.beginChange(); err != nil {
 		return s, err
 	}
 	if s.Backup, err = c.selectBackup(selection); err != nil || dryRun {
 		c.changeMu.Unlock()
 		return s, err
+	}
+	if c.opts.Database != nil {
+		return s, c.beginSharedRestore(s)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -79,9 +81,9 @@ func (c *Controller) selectBackup(selection Selection) (newest backup.Info, _ er
 	switch {
 	case newest.ID == 0:
 		return newest, engine.Reject(engine.NotFound, "No completed backup matches the request. List the backups.")
-	case newest.Partitions != c.opts.Partitions:
+	case c.opts.Database == nil && newest.Partitions != c.opts.Partitions():
 		return newest, engine.Reject(engine.InvalidArgument, "Backup %d has %d partitions, but the cluster has %d. "+
-			"Stop the server and run tutti restore.", newest.ID, newest.Partitions, c.opts.Partitions)
+			"Stop the server and run tutti restore.", newest.ID, newest.Partitions, c.opts.Partitions())
 	case uint64(newest.Bytes) > disk.Spare(c.opts.Dir):
 		return newest, engine.Reject(engine.InvalidState, "Backup %d needs %d MiB next to the current data. "+
 			"Free disk space and retry.", newest.ID, newest.Bytes>>20+1)
@@ -91,9 +93,9 @@ func (c *Controller) selectBackup(selection Selection) (newest backup.Info, _ er
 
 // runRestore executes a restore and unlocks changeMu.
 func (c *Controller) runRestore(s RestoreStatus) {
-	archive, err := c.opts.Backups.OpenArchive(s.Backup)
+	archive, err := c.opts.Backups.OpenArchive(c.background.Context(), s.Backup)
 	if err == nil {
-		err = errors.Join(datadir.StageBackup(c.background.Context(), archive, c.opts.Dir, c.opts.Partitions),
+		err = errors.Join(datadir.StageBackup(c.background.Context(), archive, c.opts.Dir, c.opts.Partitions()),
 			archive.Close())
 	}
 	if err == nil {

@@ -35,7 +35,7 @@ func TestCamundaBackupEndpoints(t *testing.T) {
 	repository, err := backup.OpenRepository(backup.Options{
 		Dir:        t.TempDir(),
 		Version:    "1.2.3",
-		Partitions: 2,
+		Partitions: func() int32 { return 2 },
 		Logger:     slog.New(slog.DiscardHandler),
 		Spare:      func() uint64 { return math.MaxUint64 },
 		WriteArchive: func(_ context.Context, w io.Writer) error {

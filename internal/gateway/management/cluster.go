@@ -33,9 +33,11 @@ type Cluster interface {
 	// LastChange returns the last purge, restore or mode change. Its id is 0 if there was none.
 	LastChange() Change
 	Move(ctx context.Context, partition, node int32) error
+	// AddPartitions grows the cluster to total partitions.
+	AddPartitions(ctx context.Context, total int32) error
 }
 
-// registerClusterRoutes registers the endpoints that list nodes and transfer partition leadership.
+// registerClusterRoutes registers the endpoints that list nodes, transfer leadership and add partitions.
 func registerClusterRoutes(mux *http.ServeMux, c Cluster) {
 	show := func(w http.ResponseWriter, r *http.Request) {
 		brokers, problem, err := c.Brokers(r.Context())
@@ -63,6 +65,13 @@ func registerClusterRoutes(mux *http.ServeMux, c Cluster) {
 				show(w, r)
 			})))
 	}
+	change("POST /actuator/cluster/partition-count/{total}", func(r *http.Request) error {
+		total, err := pathNumber(r, "total")
+		if err != nil {
+			return err
+		}
+		return c.AddPartitions(r.Context(), total)
+	})
 	change("POST /actuator/cluster/partitions/{partition}/leader/{node}", func(r *http.Request) error {
 		partition, err := pathNumber(r, "partition")
 		if err != nil {
@@ -79,7 +88,7 @@ func registerClusterRoutes(mux *http.ServeMux, c Cluster) {
 func pathNumber(r *http.Request, name string) (int32, error) {
 	n, err := strconv.ParseInt(r.PathValue(name), 10, 32)
 	if err != nil {
-		return 0, fmt.Errorf("expected the number of a %s, found %q", name, r.PathValue(name))
+		return 0, fmt.Errorf("expected a number as the %s, found %q", name, r.PathValue(name))
 	}
 	return int32(n), nil
 }

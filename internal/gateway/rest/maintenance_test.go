@@ -44,9 +44,9 @@ func newController(
 	t *testing.T, o maintenance.Options, dir string, write func(context.Context, io.Writer) error,
 ) *maintenance.Controller {
 	var err error
-	o.Partitions, o.Logger = 1, slog.New(slog.DiscardHandler)
+	o.Partitions, o.Logger = func() int32 { return 1 }, slog.New(slog.DiscardHandler)
 	if o.Backups, err = backup.OpenRepository(backup.Options{
-		Dir: dir, WriteArchive: write, Spare: func() uint64 { return 1 << 40 }, Partitions: 1, Logger: o.Logger,
+		Dir: dir, WriteArchive: write, Spare: func() uint64 { return 1 << 40 }, Partitions: o.Partitions, Logger: o.Logger,
 	}); err != nil {
 		t.Fatal(err)
 	}

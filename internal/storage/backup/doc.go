@@ -1,4 +1,4 @@
-// Package backup writes, verifies and unpacks backup archives, and manages a directory of backups.
+// Package backup writes, verifies and unpacks backup archives, and manages a directory or bucket of backups.
 //
 // A backup is a tar archive of a consistent snapshot of the data directory, plus two files:
 //

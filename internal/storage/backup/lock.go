@@ -30,5 +30,5 @@ func lockDir(dir string, log *slog.Logger) (unlock func(), err error) {
 		return nil, fmt.Errorf("cannot write to the backup directory: %w", err)
 	}
 	return nil, fmt.Errorf(
-		"another server is using the backup directory %s (%w): give each server or node its own with --backup-dir", dir, err)
+		"another server is using the backup directory %s (%w): give each server its own with --backup-dir", dir, err)
 }

@@ -1,21 +1,19 @@
 package backup
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
-	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/service"
-	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // Errors returned by a Repository.
@@ -61,6 +59,9 @@ type Info struct {
 	Partitions int32     `json:"partitions"`
 	Bytes      int64     `json:"bytes,omitzero"`
 	Scheduled  bool      `json:"scheduled,omitzero"` // started by the schedule
+
+	isOwn         bool        // this process has queued the backup or is writing it
+	statusVersion FileVersion // of the status file, if it was read from there
 }
 
 // Kind returns the checkpoint type that Camunda 8's backup API reports.
@@ -76,38 +77,54 @@ func (i Info) File() string { return fmt.Sprintf("backup-%d.tar", i.ID) }
 
 // Options configures a Repository.
 type Options struct {
-	Dir          string                                 // created if missing
+	Dir    string // created if missing
+	Bucket Store  // replaces Dir
+	// IsShared lets the nodes of one cluster use the same location. It must be set with Bucket.
+	IsShared     bool
 	WriteArchive func(context.Context, io.Writer) error // writes one archive
-	Spare        func() uint64                          // returns the bytes that may still be written to Dir
+	Spare        func() uint64                          // optional; returns the bytes that may still be written to Dir
+	RunsSchedule func() bool                            // whether this node takes scheduled backups; nil means yes
 	// maximum age of all but the newest completed backup; 0 means no limit
 	Retention  time.Duration
 	Version    string
-	Partitions int32
+	Partitions func() int32
 	Logger     *slog.Logger
 }
 
 // Repository manages a directory of backups. It is safe for concurrent use.
 type Repository struct {
 	opts       Options
+	store      Store
 	unlockDir  func() // releases the directory lock
 	mu         sync.Mutex
 	backups    map[int64]*Info
-	runMu      sync.Mutex // held while a backup is written
+	files      map[string]FileVersion    // as of the last refresh
+	newest     atomic.Pointer[time.Time] // as of the last refresh
+	runMu      sync.Mutex                // held while a backup is written
 	background *service.Group
 
 	isStateCleared bool // see ClearState; guarded by mu
 }
 
-// OpenRepository locks and opens a backup directory. Backups that were left in progress are marked as failed.
-func OpenRepository(o Options) (*Repository, error) {
-	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
-		return nil, fmt.Errorf("cannot create the backup directory: %w", err)
+// OpenRepository opens a backup location and, unless it is shared, locks it.
+func OpenRepository(o Options) (_ *Repository, err error) {
+	s := &Repository{
+		opts: o, store: o.Bucket, unlockDir: func() {}, backups: map[int64]*Info{}, background: service.NewGroup(),
 	}
-	unlock, err := lockDir(o.Dir, o.Logger)
-	if err != nil {
+	if o.Bucket == nil {
+		s.store = DirStore(o.Dir)
+		if err := os.MkdirAll(o.Dir, 0o700); err != nil {
+			return nil, fmt.Errorf("cannot create the backup directory: %w", err)
+		}
+	}
+	if o.IsShared { // an outage of the location must not prevent the start
+		s.background.Go(s.heartbeat)
+		s.background.Every(heartbeatInterval, s.heartbeat)
+		return s, nil
+	}
+	if s.unlockDir, err = lockDir(o.Dir, o.Logger); err != nil {
 		return nil, err
 	}
-	s := &Repository{opts: o, unlockDir: unlock, backups: map[int64]*Info{}, background: service.NewGroup()}
 	if err := s.Sync(); err != nil {
 		s.Close()
 		return nil, err
@@ -115,35 +132,12 @@ func OpenRepository(o Options) (*Repository, error) {
 	return s, nil
 }
 
-// Sync reads the backup directory again, so that backups that were copied into it or removed from it take effect.
+// Sync reads the backup location again and reverses ClearState.
 func (s *Repository) Sync() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	files, err := filepath.Glob(filepath.Join(s.opts.Dir, "backup-*.json"))
-	if err != nil {
-		return err
-	}
 	s.isStateCleared = false
-	maps.DeleteFunc(s.backups, func(_ int64, i *Info) bool { return i.State != InProgress })
-	for _, file := range files {
-		i := new(Info)
-		text, err := os.ReadFile(file)
-		if err == nil {
-			err = json.Unmarshal(text, i)
-		}
-		if err != nil || i.ID <= 0 {
-			s.opts.Logger.Warn("Skipping a backup with an unreadable status file.", "file", file, "error", err)
-			continue
-		}
-		if s.backups[i.ID] != nil { // it is being written
-			continue
-		}
-		s.backups[i.ID] = i
-		if i.State == InProgress {
-			s.finish(i, errors.New("the server exited before the backup completed"))
-		}
-	}
-	return nil
+	return s.refresh()
 }
 
 // ClearState makes State report no backup until the next Sync or completed backup. It deletes no backup.
@@ -167,8 +161,8 @@ func (s *Repository) State() Info {
 }
 
 // OpenArchive opens the archive of a backup.
-func (s *Repository) OpenArchive(i Info) (io.ReadCloser, error) {
-	return os.Open(filepath.Join(s.opts.Dir, i.File()))
+func (s *Repository) OpenArchive(ctx context.Context, i Info) (io.ReadCloser, error) {
+	return s.store.Open(ctx, i.File())
 }
 
 // Close cancels unfinished backups, marks them as failed and unlocks the directory.
@@ -190,6 +184,9 @@ func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
 	if s.background.IsStopping() {
 		return 0, fmt.Errorf("%w: the server is shutting down", ErrBusy)
 	}
+	if err := s.refresh(); err != nil {
+		return 0, err
+	}
 	newest, last, waiting := int64(0), int64(0), 0
 	for _, i := range s.backups {
 		last = max(last, i.ID)
@@ -210,14 +207,17 @@ func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
 		return 0, fmt.Errorf("%w: backup %d exists; use an id greater than %d", ErrIDConflict, newest, newest)
 	case i != nil && slices.Contains(i.Parts, part):
 		return 0, fmt.Errorf("%w: backup %d exists; use another id", ErrIDConflict, id)
+	case i != nil && i.State == InProgress && !i.isOwn:
+		return 0, fmt.Errorf("%w: another node is writing backup %d; wait for it to finish", ErrBusy, id)
 	}
 	next := &Info{
 		ID:         id,
 		State:      InProgress,
 		CreatedAt:  time.Now().UTC(),
 		Version:    s.opts.Version,
-		Partitions: s.opts.Partitions,
+		Partitions: s.opts.Partitions(),
 		Scheduled:  scheduled,
+		isOwn:      true,
 	}
 	if i != nil {
 		next.Parts = i.Parts
@@ -247,6 +247,7 @@ func (s *Repository) run(i *Info) {
 	i.Bytes = size
 	if s.backups[i.ID] == i { // otherwise the other part was requested meanwhile, and its run records the result
 		s.finish(i, err)
+		s.refreshOrWarn()
 		s.isStateCleared = s.isStateCleared && err != nil
 	}
 	s.mu.Unlock()
@@ -254,15 +255,14 @@ func (s *Repository) run(i *Info) {
 		s.opts.Logger.Error("Backup failed.", "id", i.ID, "error", err)
 		return
 	}
-	s.opts.Logger.Info("Backup completed.", "file", filepath.Join(s.opts.Dir, i.File()), "bytes", size)
+	s.opts.Logger.Info("Backup completed.", "file", i.File(), "bytes", size)
 	s.deleteExpired()
 }
 
 // finish records the result of a backup. The caller must have exclusive access to s.
 func (s *Repository) finish(i *Info, err error) {
-	if i.State = Completed; err != nil {
+	if i.State, i.isOwn = Completed, false; err != nil {
 		i.State, i.Reason = Failed, err.Error()
-		_ = os.Remove(filepath.Join(s.opts.Dir, i.File()+".part"))
 	}
 	if err := s.saveStatus(i); err != nil {
 		s.opts.Logger.Error("Cannot write the backup status.", "id", i.ID, "error", err)
@@ -271,12 +271,14 @@ func (s *Repository) finish(i *Info, err error) {
 
 // deleteExpired deletes backups past their retention, but never the newest completed backup.
 func (s *Repository) deleteExpired() {
-	newest := s.Newest()
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.opts.Retention == 0 || s.refresh() != nil { // the newest backup must be known to exist
+		return
+	}
+	newest := s.Newest()
 	for id, i := range s.backups {
-		if s.opts.Retention == 0 || i.State == InProgress || !i.CreatedAt.Before(newest) ||
-			time.Since(i.CreatedAt) <= s.opts.Retention {
+		if i.State == InProgress || !i.CreatedAt.Before(newest) || time.Since(i.CreatedAt) <= s.opts.Retention {
 			continue
 		}
 		if err := s.remove(id); err != nil {
@@ -285,33 +287,29 @@ func (s *Repository) deleteExpired() {
 	}
 }
 
-// write writes the archive to a temporary file and renames it on success.
+// write stores the archive.
 func (s *Repository) write(i *Info) (size int64, err error) {
 	if err := s.background.Context().Err(); err != nil {
 		return 0, errors.New("the server was stopped before the backup began")
 	}
-	file := filepath.Join(s.opts.Dir, i.File())
-	out, err := os.OpenFile(file+".part", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	counted := &spaceCheckingWriter{spare: s.opts.Spare}
+	err = s.store.Write(s.background.Context(), i.File(), func(w io.Writer) error {
+		counted.Writer = w
+		err := s.opts.WriteArchive(s.background.Context(), counted)
+		if s.background.IsStopping() {
+			return errors.New("the server was stopped during the backup")
+		}
+		return err
+	})
 	if err != nil {
 		return 0, err
 	}
-	counted := &spaceCheckingWriter{File: out, spare: s.opts.Spare}
-	err = s.opts.WriteArchive(s.background.Context(), counted)
-	if s.background.IsStopping() {
-		err = errors.New("the server was stopped during the backup")
-	}
-	if err = errors.Join(err, out.Sync(), out.Close()); err != nil {
-		return 0, err
-	}
-	if err := os.Rename(file+".part", file); err != nil {
-		return 0, err
-	}
-	return counted.size, disk.SyncDir(s.opts.Dir)
+	return counted.size, nil
 }
 
 // spaceCheckingWriter fails before the disk fills up, because the data directory may be on the same disk.
 type spaceCheckingWriter struct {
-	*os.File
+	io.Writer
 	spare           func() uint64
 	size            int64
 	sizeAtLastCheck int64
@@ -321,36 +319,20 @@ const spaceCheckBytes = 16 << 20 // bytes
 
 func (w *spaceCheckingWriter) Write(p []byte) (int, error) {
 	if w.size == 0 || w.size-w.sizeAtLastCheck > spaceCheckBytes {
-		if w.sizeAtLastCheck = w.size; w.spare() < 2*spaceCheckBytes {
+		if w.sizeAtLastCheck = w.size; w.spare != nil && w.spare() < 2*spaceCheckBytes {
 			return 0, errors.New("the backup disk is nearly full: free some space or delete old backups")
 		}
 	}
-	n, err := w.File.Write(p)
+	n, err := w.Writer.Write(p)
 	w.size += int64(n)
 	return n, err
-}
-
-func (s *Repository) saveStatus(i *Info) error {
-	i.UpdatedAt = time.Now().UTC()
-	text, err := json.Marshal(i)
-	if err != nil {
-		return err
-	}
-	file := s.statusPath(i.ID)
-	if err := os.WriteFile(file+".new", append(text, '\n'), 0o600); err != nil {
-		return err
-	}
-	return os.Rename(file+".new", file)
-}
-
-func (s *Repository) statusPath(id int64) string {
-	return filepath.Join(s.opts.Dir, fmt.Sprintf("backup-%d.json", id))
 }
 
 // List returns the backups of a part, newest first.
 func (s *Repository) List(part Part) []Info {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.refreshOrWarn()
 	list := []Info{}
 	for _, i := range s.backups {
 		if slices.Contains(i.Parts, part) {
@@ -365,6 +347,9 @@ func (s *Repository) List(part Part) []Info {
 func (s *Repository) Get(part Part, id int64) (Info, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if err := s.refresh(); err != nil {
+		return Info{}, err
+	}
 	i := s.backups[id]
 	if i == nil || !slices.Contains(i.Parts, part) {
 		return Info{}, fmt.Errorf("%w: %d", ErrNotFound, id)
@@ -375,7 +360,7 @@ func (s *Repository) Get(part Part, id int64) (Info, error) {
 // currentInfo returns a copy of i, marked as Incomplete if the archive file has been removed.
 func (s *Repository) currentInfo(i *Info) Info {
 	found := *i
-	if _, err := os.Stat(filepath.Join(s.opts.Dir, i.File())); err != nil && i.State == Completed {
+	if _, exists := s.files[i.File()]; !exists && i.State == Completed {
 		found.State, found.Reason = Incomplete, "its file "+i.File()+" is gone"
 	}
 	return found
@@ -385,6 +370,9 @@ func (s *Repository) currentInfo(i *Info) Info {
 func (s *Repository) Delete(part Part, id int64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if err := s.refresh(); err != nil {
+		return err
+	}
 	i := s.backups[id]
 	switch {
 	case i == nil || !slices.Contains(i.Parts, part):
@@ -392,55 +380,12 @@ func (s *Repository) Delete(part Part, id int64) error {
 	case i.State == InProgress:
 		return fmt.Errorf("%w: backup %d is in progress; wait for it to finish", ErrBusy, id)
 	case len(i.Parts) == 1:
+		defer s.refreshOrWarn()
 		return s.remove(id)
 	}
 	i.Parts = slices.DeleteFunc(slices.Clone(i.Parts), func(p Part) bool { return p == part })
 	return s.saveStatus(i)
 }
 
-// remove deletes the archive before the status file, so that a crash cannot leave an unlisted archive.
-func (s *Repository) remove(id int64) error {
-	for _, file := range []string{filepath.Join(s.opts.Dir, s.backups[id].File()), s.statusPath(id)} {
-		if err := os.Remove(file); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return err
-		}
-	}
-	delete(s.backups, id)
-	return nil
-}
-
-// Schedule takes backups in the background until Close. next returns the due time after the previous backup, or false
-// to stop. The first backup, and one missed during downtime, starts immediately.
-func (s *Repository) Schedule(next func(after time.Time) (time.Time, bool)) {
-	last := s.Newest()
-	s.background.Go(func() {
-		for ; ; last = time.Now() {
-			if !last.IsZero() {
-				at, ok := next(last)
-				if !ok {
-					return
-				}
-				select {
-				case <-s.background.Stopping():
-					return
-				case <-time.After(time.Until(at)):
-				}
-			}
-			if _, err := s.begin(Runtime, 0, true); err != nil && !s.background.IsStopping() {
-				s.opts.Logger.Error("Cannot start a scheduled backup.", "error", err)
-			}
-		}
-	})
-}
-
-// Newest returns the start time of the newest completed backup, or the zero time.
-func (s *Repository) Newest() (at time.Time) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, i := range s.backups {
-		if s.currentInfo(i).State == Completed && i.CreatedAt.After(at) {
-			at = i.CreatedAt
-		}
-	}
-	return at
-}
+// Newest returns the start time of the newest completed backup, or the zero time. It does not wait for the location.
+func (s *Repository) Newest() time.Time { return *cmp.Or(s.newest.Load(), &time.Time{}) }

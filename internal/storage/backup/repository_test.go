@@ -20,7 +20,7 @@ func options(dir string, take func(context.Context, io.Writer) error) Options {
 		WriteArchive: take,
 		Spare:        func() uint64 { return math.MaxUint64 },
 		Version:      "1.2",
-		Partitions:   3,
+		Partitions:   func() int32 { return 3 },
 		Logger:       slog.New(slog.DiscardHandler),
 	}
 }
@@ -246,4 +246,36 @@ func TestSchedule(t *testing.T) {
 		return after, false
 	})
 	s.background.Wait()
+}
+
+func TestNodesShareLocationAndSchedule(t *testing.T) {
+	begun := make(chan struct{}, 2)
+	o := options(t.TempDir(), func(ctx context.Context, _ io.Writer) error {
+		begun <- struct{}{}
+		<-ctx.Done()
+		return ctx.Err()
+	})
+	o.IsShared = true
+	leader, isLeading := openRepository(t, o), make(chan bool)
+	o.RunsSchedule = func() bool { return <-isLeading }
+	successor, continuesFrom := openRepository(t, o), make(chan time.Time, 1)
+	successor.Schedule(func(after time.Time) (time.Time, bool) { continuesFrom <- after; return after, false })
+	isLeading <- false
+	leader.Schedule(func(after time.Time) (time.Time, bool) { return after, false })
+	<-begun
+	isLeading <- true
+	at, list := <-continuesFrom, successor.List(Runtime)
+	if len(list) != 1 || list[0].State != InProgress || !list[0].CreatedAt.Equal(at) {
+		t.Fatalf("the successor continues from %v and lists %+v", at, list)
+	}
+	if _, err := successor.Begin(History, list[0].ID); !errors.Is(err, ErrBusy) {
+		t.Errorf("replacing the running backup of another node: %v", err)
+	}
+	crashed := `{"id":1,"parts":["runtime"],"state":"IN_PROGRESS","updatedAt":"2020-01-01T00:00:00Z"}`
+	if err := os.WriteFile(filepath.Join(o.Dir, "backup-1.json"), []byte(crashed), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if i, err := successor.Get(Runtime, 1); err != nil || i.State != Failed {
+		t.Errorf("the backup of a crashed node: %+v, %v", i, err)
+	}
 }

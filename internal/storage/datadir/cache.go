@@ -14,7 +14,7 @@ import (
 const (
 	cacheMarker  = "CACHEDIR.TAG"
 	cacheContent = "Signature: 8a477f597d28d172789f06886806bc55\n# Cache of a Tutti node whose data is in a database.\n"
-	cacheSubdir  = "cache" // the only part that is ever deleted
+	cacheSubdir  = "cache" // with IncomingDir, the only part that is ever deleted
 )
 
 // LockCache locks the directory of a node that uses a database. A new or empty directory is marked as a cache; any

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -26,10 +25,7 @@ type Report struct {
 // Check verifies a stopped server's data directory without changing it. It detects corrupt data, gaps in the log, and
 // process instances on which the journal and the read model disagree. The error includes the warnings.
 func Check(ctx context.Context, dir string) (Report, error) {
-	if _, err := os.Stat(filepath.Join(dir, "journal")); err != nil {
-		return Report{}, fmt.Errorf("%s is not a data directory, or its journal is missing: %w", dir, err)
-	}
-	lock, err := Lock(dir)
+	lock, err := lockExisting(dir)
 	if err != nil {
 		return Report{}, err
 	}

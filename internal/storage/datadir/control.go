@@ -22,6 +22,17 @@ type Control struct {
 	Exporting  string `json:"exporting,omitzero"`
 	KeyFloor   int64  `json:"usedKeys,omitzero"` // highest key counter of data that was purged or replaced
 	Pending    Step   `json:"pending,omitzero"`  // see FinishReplacement
+
+	Restore SharedRestore `json:"restore,omitzero"`
+}
+
+// SharedRestore is the running or failed online restore of a cluster on a database. It is zero if there is none.
+type SharedRestore struct {
+	Change     Change `json:"change"`
+	Node       int64  `json:"node"` // id of the node that executes it
+	BackupID   int64  `json:"backupId"`
+	Partitions int32  `json:"partitions"` // of the backup
+	HasFailed  bool   `json:"failed,omitzero"`
 }
 
 // Change is a purge, a restore or a change of the mode. Ids start at 1.

@@ -24,8 +24,8 @@ const (
 	installStores Step = "install"
 )
 
-// incomingDir holds a verified backup until it replaces the stores.
-const incomingDir = "restore-incoming"
+// IncomingDir returns the directory for the backup of an online restore, inside a data or cache directory.
+func IncomingDir(dir string) string { return filepath.Join(dir, "restore-incoming") }
 
 // storeFiles lists the files and directories that a purge or restore replaces.
 var storeFiles = []string{"journal", "read.db", "read.db-wal", "read.db-shm", "documents", formatFile,
@@ -38,7 +38,7 @@ func ArchiveDir(dir string, restore Change) string {
 
 // StageBackup unpacks and verifies a backup inside dir, whose stores may be open.
 func StageBackup(ctx context.Context, from io.Reader, dir string, partitions int32) error {
-	incoming := filepath.Join(dir, incomingDir)
+	incoming := IncomingDir(dir)
 	if err := os.RemoveAll(incoming); err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func StageBackup(ctx context.Context, from io.Reader, dir string, partitions int
 // FinishReplacement executes the pending steps in dir, if any, and returns the resulting Control. The directory must be
 // locked and its stores closed.
 func FinishReplacement(dir string) (Control, error) {
-	incoming := filepath.Join(dir, incomingDir)
+	incoming := IncomingDir(dir)
 	c, err := readControl(dir)
 	for err == nil && c.Pending != "" {
 		switch c.Pending {

@@ -152,16 +152,7 @@ func saveRollbackCopy(dir string, log *slog.Logger) (copied int64, err error) {
 		return 0, fmt.Errorf("the copy needs %d MiB, and %d MiB are free", copied>>20+1, usage.AvailBytes>>20)
 	}
 	log.Info("Copying the data directory before upgrading its format.", "bytes", copied)
-	err = eachFile(dir, func(name string, _ fs.FileInfo) error {
-		to := filepath.Join(part, name)
-		if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
-			return err
-		}
-		if isImmutable(name) {
-			return vfs.LinkOrCopy(vfs.Default, filepath.Join(dir, name), to)
-		}
-		return vfs.Copy(vfs.Default, filepath.Join(dir, name), to)
-	})
+	err = copyFiles(dir, part)
 	if err == nil {
 		err = os.RemoveAll(kept) // replaces the copy from an earlier upgrade
 	}

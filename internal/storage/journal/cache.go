@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 
@@ -42,7 +43,10 @@ const maxIdentityChanges = 256
 // the next batch is missing.
 func (j *Journal) Replay(row *Row, after int64, result *Replayed) error {
 	identityPrefix := state.Identity.KeyPrefix(row.Partition)
-	return row.eachBatch(after, func(_ int64, logged loggedBatch) error {
+	return row.eachBatch(after, func(position int64, logged loggedBatch) error {
+		if len(logged.writes) == 0 { // see EachRow
+			return fmt.Errorf("%w: position %d was imported without its state changes", ErrLogGap, position)
+		}
 		result.Time = int64(binary.BigEndian.Uint64(logged.entry))
 		j.writtenBytes.Add(int64(len(logged.writes)))
 		b := j.db.NewBatch()

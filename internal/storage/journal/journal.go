@@ -261,18 +261,21 @@ func (j *Journal) Trim(partition int32, upTo int64) error {
 func (j *Journal) View(partition int32, read func(*state.Tx)) (err error) {
 	b := j.Begin()
 	defer b.Discard()
-	defer func() {
-		cause := recover()
-		if cause == nil {
-			return
-		}
-		failed, ok := cause.(error)
-		if storage := (*state.StorageError)(nil); !ok ||
-			!errors.As(failed, &storage) && !errors.Is(failed, codec.ErrCorrupt) {
-			panic(cause)
-		}
-		err = j.readError(fmt.Sprintf("the state of partition %d", partition), failed)
-	}()
+	defer j.recoverStorageError(&err)
 	read(state.NewTx(b, partition))
 	return nil
+}
+
+// recoverStorageError converts the panic of a failed or corrupt store to an error. It must be deferred.
+func (j *Journal) recoverStorageError(err *error) {
+	cause := recover()
+	if cause == nil {
+		return
+	}
+	failed, ok := cause.(error)
+	if storage := (*state.StorageError)(nil); !ok ||
+		!errors.As(failed, &storage) && !errors.Is(failed, codec.ErrCorrupt) {
+		panic(cause)
+	}
+	*err = j.readError("the state", failed)
 }
