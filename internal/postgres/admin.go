@@ -83,6 +83,7 @@ func (a admin) replaceData(
 		batch := &pgx.Batch{}
 		batch.Queue("SELECT count(*) FROM tutti.lease").QueryRow(func(row pgx.Row) error { return row.Scan(&partitions) })
 		batch.Queue("UPDATE tutti.cluster SET id = $1, generation = generation + 1", newClusterID())
+		batch.Queue(recordExportGaps)
 		batch.Queue(`TRUNCATE tutti.node, tutti.lease, tutti.log, tutti.snapshot, tutti.blob, tutti.unused_blob,
 			tutti.document, tutti.cursor`)
 		if err := tx.SendBatch(ctx, batch).Close(); err != nil {

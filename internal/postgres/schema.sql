@@ -70,6 +70,15 @@ CREATE TABLE IF NOT EXISTS tutti.document (
 );
 CREATE INDEX IF NOT EXISTS document_expiry ON tutti.document (expires_at) WHERE expires_at IS NOT NULL;
 
+-- Positions that an exporter had not confirmed when the log was purged or restored. A row stays until it is reported.
+CREATE TABLE IF NOT EXISTS tutti.export_gap (
+    consumer  text COLLATE "C" NOT NULL,
+    partition integer NOT NULL,
+    first     bigint NOT NULL,
+    last      bigint NOT NULL,
+    PRIMARY KEY (consumer, partition)
+);
+
 -- Identifies one run of one server. A restart, promotion or point-in-time recovery changes it.
 CREATE OR REPLACE FUNCTION tutti.incarnation() RETURNS bigint LANGUAGE sql STABLE AS $$
     SELECT (date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint

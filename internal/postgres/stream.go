@@ -13,7 +13,7 @@ import (
 // exporterPrefix separates the cursors of exporters, whose names users choose, from the read model's.
 const exporterPrefix = "exporter:"
 
-// streamSource implements stream.Source.
+// streamSource implements stream.Source and stream.GapStore.
 type streamSource struct{ log *logStore }
 
 func (s streamSource) Read(ctx context.Context, partition int32, after int64) iter.Seq2[journal.Entry, error] {
@@ -79,4 +79,20 @@ func (s streamSource) Advance(ctx context.Context, consumer string, partition in
 		return stream.ErrCursorMoved
 	}
 	return err
+}
+
+// recordExportGaps must run before the logs and cursors are deleted.
+const recordExportGaps = `INSERT INTO tutti.export_gap
+	SELECT consumer, partition, position + 1, last FROM tutti.cursor JOIN tutti.heads() USING (partition)
+	WHERE starts_with(consumer, '` + exporterPrefix + `') AND position < last ON CONFLICT DO NOTHING`
+
+func (s streamSource) Gap(ctx context.Context, consumer string, partition int32) (*stream.Gap, error) {
+	return queryValue[*stream.Gap](ctx, s.log.run,
+		"SELECT to_json(g) FROM tutti.export_gap g WHERE consumer = $1 AND partition = $2",
+		exporterPrefix+consumer, partition)
+}
+
+func (s streamSource) DeleteGap(ctx context.Context, consumer string, partition int32) error {
+	return s.log.run.exec(ctx, "DELETE FROM tutti.export_gap WHERE consumer = $1 AND partition = $2",
+		exporterPrefix+consumer, partition)
 }

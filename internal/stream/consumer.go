@@ -46,6 +46,7 @@ type consumer struct {
 
 	// Owned by the delivering goroutine.
 	pending, storage []Event // pending is the undelivered suffix of storage
+	storedGap        *Gap    // from a GapStore; nil once it is delivered
 	failureLoggedAt  time.Time
 	recoveryLoggedAt time.Time
 
@@ -76,13 +77,19 @@ func newConsumer(ctx context.Context, o *Options, e *Exporter, partition int32, 
 	c.delivered.Store(cursor)
 	c.cursor.Store(cursor)
 	c.backlog.Store(&Backlog{})
-	return c, nil
+	if gaps, ok := o.Source.(GapStore); ok {
+		c.storedGap, err = gaps.Gap(ctx, e.Name, partition)
+	}
+	return c, err
 }
 
 func (c *consumer) start() {
-	if stored, ok := c.exporter.abandoned.LoadAndDelete(c.partition); ok {
-		gap := stored.(Gap)
-		c.pending = []Event{c.newGapEvent(c.fetched.Load()+1, gap)}
+	gap := c.storedGap
+	if abandoned, ok := c.exporter.abandoned.LoadAndDelete(c.partition); ok {
+		gap = new(abandoned.(Gap))
+	}
+	if gap != nil {
+		c.pending = []Event{c.newGapEvent(c.fetched.Load()+1, *gap)}
 		c.skipped.Add(gap.Last - gap.First + 1)
 	}
 	c.background.Go(c.run)
@@ -179,6 +186,10 @@ func (c *consumer) deliver(ctx context.Context) (err error) {
 		c.exported.Add(int64(n))
 		clear(c.pending[:n])
 		c.pending = c.pending[n:]
+		if n > 0 && c.storedGap != nil { // if this fails, the next leader reports the gap again
+			c.storedGap = nil
+			_ = c.opts.Source.(GapStore).DeleteGap(ctx, c.exporter.Name, c.partition)
+		}
 	}
 	if len(c.pending) > 0 {
 		c.delivered.Store(c.pending[0].Position - 1)

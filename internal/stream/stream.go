@@ -40,6 +40,14 @@ type Source interface {
 	Advance(ctx context.Context, consumer string, partition int32, from, to int64) error
 }
 
+// GapStore is implemented by a Source that remembers the undelivered positions of a log that was purged or restored. A
+// cluster needs it instead of Runner.Abandon, because the partition's next leader may be another node.
+type GapStore interface {
+	// Gap returns the gap that a consumer has not reported yet, or nil.
+	Gap(ctx context.Context, consumer string, partition int32) (*Gap, error)
+	DeleteGap(ctx context.Context, consumer string, partition int32) error
+}
+
 // Backlog describes the untrimmed entries after a position. Bytes may be an estimate.
 type Backlog struct {
 	journal.LogExtent

@@ -204,3 +204,16 @@ func exporterMetrics(t *testing.T) (lines []string) {
 	}
 	return lines
 }
+
+func TestExportedEventsHaveAGapAfterAPurge(t *testing.T) {
+	o, r := startExporting(t, func(*config.Config, *config.Exporter) {})
+	o.deploy()
+	o.admin("exporting pause", "PAUSED")
+	o.startInstance()
+	if err := o.cluster.Purge(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	o.deploy()
+	o.startInstance()
+	r.expect("stream.gap process-instance.created")
+}
