@@ -81,6 +81,10 @@ postgres: ## Install PostgreSQL and PgBouncer (as root on Debian), or say how
 bench: build ## Benchmark a temporary server and print the result as JSON
 	@exec bin/tutti bench --spawn $(ARGS)
 
+.PHONY: bench-cluster
+bench-cluster: build postgres ## Measure one to six nodes on PostgreSQL, a handover and a failover (needs Linux)
+	$(GO) test -tags integration -run '^$$' -bench . -benchtime 1x -timeout 1h ./test/scale $(ARGS)
+
 # Which searches to measure: Distributions, Typical, Console or Fields; empty for all. The database stays in MILLION.
 SEARCHES ?=
 MILLION  ?= bin/million

@@ -36,7 +36,7 @@ var layers = [][]string{
 	{"", "internal/exporter"}, // "" is package tutti, which must not link the Kafka client
 	{"internal/clustertest/servertest"},
 	{"tuttitest", "internal/cli/bench", "internal/cli/demo", "test/install", "test/cli", "test/clients", "test/crash",
-		"test/export", "test/packaging", "test/upgrade"},
+		"test/export", "test/packaging", "test/scale", "test/upgrade"},
 	{"internal/cli"},
 	{"cmd/tutti", "examples/worker", "examples/usertask", "examples/embedded"},
 }

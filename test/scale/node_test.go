@@ -1,0 +1,122 @@
+//go:build integration
+
+package scale
+
+import (
+	"bufio"
+	"flag"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/postgres/pgtest"
+)
+
+var binary = flag.String("scale.binary", "../../bin/tutti", "server binary")
+
+var httpClient = &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 256}}
+
+// node is a server process.
+type node struct {
+	*os.Process
+	api, management string
+}
+
+// startDatabase returns the URL of a durable database.
+func startDatabase(b *testing.B) string {
+	return pgtest.Start(b, "fsync=on", "synchronous_commit=on", "full_page_writes=on", "shared_buffers=1GB",
+		"max_wal_size=4GB", "max_connections=200").URL()
+}
+
+// startNodes starts a balanced cluster with 13 partitions, or a single node if database is empty.
+func startNodes(b *testing.B, database string, count int) (nodes []node) {
+	for range count {
+		cmd := exec.Command(*binary, "serve", "--database", database, "--data", b.TempDir(), "--partitions", "13",
+			"--listen", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc", "off")
+		log, err := cmd.StderrPipe()
+		check(b, err)
+		check(b, cmd.Start())
+		b.Cleanup(func() { _, _ = cmd.Process.Kill(), cmd.Wait() })
+		lines, ready := bufio.NewScanner(log), regexp.MustCompile(`Ready.* management=(\S+) .*api=(\S+)`)
+		for !ready.MatchString(lines.Text()) {
+			if !lines.Scan() {
+				b.Fatal("the server has not started")
+			}
+		}
+		addresses := ready.FindStringSubmatch(lines.Text())
+		nodes = append(nodes, node{Process: cmd.Process, management: addresses[1], api: addresses[2]})
+		go printProblems(lines)
+	}
+	for nodes[0].post("/cluster/v2/rebalance", "{}") == http.StatusGatewayTimeout {
+		b.Log("still rebalancing")
+	}
+	return nodes
+}
+
+func printProblems(log *bufio.Scanner) {
+	for log.Scan() {
+		if !strings.Contains(log.Text(), "level=INFO") {
+			fmt.Println(log.Text())
+		}
+	}
+}
+
+// post returns the status of the response, or 0 if there is none.
+func (n node) post(path, body string) int {
+	response, err := httpClient.Post(n.api+path, "application/json", strings.NewReader(body))
+	if err != nil {
+		return 0
+	}
+	defer response.Body.Close()
+	_, _ = io.Copy(io.Discard, response.Body)
+	return response.StatusCode
+}
+
+// usage holds the counters of a node.
+type usage struct{ cpuMillis, instances, writtenBytes, peakMB float64 }
+
+func (n node) usage(b *testing.B) usage {
+	response, err := httpClient.Get(n.management + "/actuator/prometheus")
+	check(b, err)
+	defer response.Body.Close()
+	text, err := io.ReadAll(response.Body)
+	check(b, err)
+	for _, file := range []string{"io", "status"} {
+		content, err := os.ReadFile(fmt.Sprintf("/proc/%d/%s", n.Pid, file))
+		check(b, err)
+		text = append(text, content...)
+	}
+	sum := func(name string) (total float64) {
+		for _, match := range regexp.MustCompile(`(?m)^`+name+`\s+(\S+)`).FindAllSubmatch(text, -1) {
+			value, err := strconv.ParseFloat(string(match[1]), 64)
+			check(b, err)
+			total += value
+		}
+		return total
+	}
+	return usage{
+		cpuMillis:    1000 * sum("process_cpu_seconds_total"),
+		instances:    sum(`zeebe_element_instance_events_total\{action="completed".*type="PROCESS"\}`),
+		writtenBytes: sum("write_bytes:"),
+		peakMB:       sum("VmHWM:") / 1024,
+	}
+}
+
+func runTutti(b *testing.B, args ...string) {
+	if output, err := exec.Command(*binary, args...).CombinedOutput(); err != nil {
+		b.Fatalf("tutti %v: %v\n%s", args, err, output)
+	}
+}
+
+func check(b *testing.B, err error) {
+	b.Helper()
+	if err != nil {
+		b.Fatal(err)
+	}
+}
