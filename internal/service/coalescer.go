@@ -7,7 +7,7 @@ import (
 )
 
 // ErrStopped is returned by a Coalescer whose group has stopped.
-var ErrStopped = errors.New("the node is stopping")
+var ErrStopped = errors.New("the node has stopped")
 
 // Coalescer lets concurrent callers share one run of a function. Unlike with singleflight, a caller gets the result of
 // a run that began after its call, so the result reflects everything that happened before the call. Runs never overlap.

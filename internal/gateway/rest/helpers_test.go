@@ -46,6 +46,7 @@ func open(t testing.TB, co cluster.Options, o APIOptions) *testServer {
 func openNodes(t testing.TB, count int, co cluster.Options, o APIOptions) (servers []*testServer) {
 	t.Helper()
 	url := clustertest.URL(t, co.Dir)
+	co.Version = o.Version
 	for range count {
 		co.Dir, co.Partitions, co.Database = t.TempDir(), max(co.Partitions, 1), clustertest.Database(t, url)
 		s := openNode(t, co, o)

@@ -249,7 +249,7 @@ func TestSecretValuesAreNeverStored(t *testing.T) {
 	check(os.WriteFile(filepath.Join(secrets, "BINARY"), []byte(value+"\xff"), 0o600))
 	for run := range 2 {
 		t.Run(fmt.Sprint("run ", run), func(t *testing.T) {
-			s := open(t, cluster.Options{Dir: data, Logger: logger},
+			s := openNode(t, cluster.Options{Dir: data, Logger: logger},
 				APIOptions{Secrets: secretstore.Directory(secrets), Logger: logger})
 			if run == 0 {
 				s.startWithInputs(`x <- =camunda.secrets.A + camunda.secrets.BINARY`, `{}`)
