@@ -86,7 +86,7 @@ type Cluster struct {
 	directory         atomic.Pointer[identity.Directory]
 	accessCache       accessCache
 	onSearches        atomic.Pointer[func([]int64)]
-	roundRobin        atomic.Uint32
+	creations         creationRouter
 	snapshots         snapshotter
 	background        *service.Group
 	tasks             taskSet

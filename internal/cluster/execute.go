@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
@@ -58,7 +57,7 @@ func (c *Cluster) Execute(
 	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
 	switch route := commands.TraitsOf(cmd).Route; route.To {
 	case commands.AnyPartition:
-		return c.nextPartition().Do(ctx, caller, cmd)
+		return c.creations.nextPartition(c).Do(ctx, caller, cmd)
 	case commands.ByKey:
 		p, err := c.partitionForKey(ctx, route.Key)
 		if err != nil {
@@ -113,35 +112,6 @@ func (c *Cluster) executeOnAll(ctx context.Context, caller engine.Caller, cmd en
 func hasTimerBacklog(response any) bool {
 	ticked, ok := response.(*engine.Ticked)
 	return ok && ticked.HasBacklog
-}
-
-// nextPartition selects the partition of a new instance round-robin. It prefers local partitions that are not busy,
-// which saves a call, and then those with a reachable leader.
-func (c *Cluster) nextPartition() *partitionHandle {
-	routing, turn := c.routing.Load(), c.roundRobin.Add(1)-1
-	all := c.partitions()
-	all = all[routing.First-1 : min(int(routing.LastCreating), len(all))]
-	if len(c.peers()) > 0 {
-		for _, isPreferred := range []func(*partitionHandle) bool{hasLocalCapacity, (*partitionHandle).hasLeader} {
-			preferred := slices.DeleteFunc(slices.Clone(all), func(h *partitionHandle) bool { return !isPreferred(h) })
-			if len(preferred) > 0 {
-				return preferred[turn%uint32(len(preferred))]
-			}
-		}
-	}
-	return all[turn%uint32(len(all))]
-}
-
-// busyCommands is the number of commands in flight at which a partition leaves new instances to other nodes.
-const busyCommands = 32
-
-func hasLocalCapacity(h *partitionHandle) bool {
-	p := h.local.Load()
-	if p == nil {
-		return false
-	}
-	limit, inFlight := p.Limit()
-	return inFlight < min(limit/2, busyCommands)
 }
 
 // partitionForKey returns the partition that generated key, or a NotFound rejection.

@@ -9,7 +9,7 @@ import (
 )
 
 // localWorkerHeadStart delays a hint while workers poll this node, because a job that they take costs no calls.
-const localWorkerHeadStart = 50 * time.Millisecond
+const localWorkerHeadStart = 100 * time.Millisecond
 
 // jobHints notifies other nodes of new jobs. A node subscribes to a queue by polling it, and gets at most one hint per
 // poll. Hints may be lost; the sweep makes up for that.
@@ -22,7 +22,7 @@ type jobHints struct {
 type hintQueue struct {
 	subscribers  map[*peer]none
 	pending      map[int32]*time.Timer // by local partition
-	remotePollAt time.Time
+	remotePollAt map[*peer]time.Time
 	localPollAt  time.Time
 }
 
@@ -35,10 +35,12 @@ func (h *jobHints) subscribe(node *peer, queues []engine.JobQueue) {
 	for _, name := range queues {
 		q := h.queues[name]
 		if q == nil {
-			q = &hintQueue{subscribers: map[*peer]none{}, pending: map[int32]*time.Timer{}}
+			q = &hintQueue{
+				subscribers: map[*peer]none{}, pending: map[int32]*time.Timer{}, remotePollAt: map[*peer]time.Time{},
+			}
 			h.queues[name] = q
 		}
-		q.subscribers[node], q.remotePollAt = none{}, time.Now()
+		q.subscribers[node], q.remotePollAt[node] = none{}, time.Now()
 	}
 }
 
@@ -55,6 +57,12 @@ func (h *jobHints) each(queues []engine.JobQueue, visit func(engine.JobQueue, *h
 
 func (h *jobHints) recordLocalPoll(queues []engine.JobQueue) {
 	h.each(queues, func(_ engine.JobQueue, q *hintQueue) { q.localPollAt = time.Now() })
+}
+
+// isPolledBy reports whether a node has recently asked for jobs of one of the queues.
+func (h *jobHints) isPolledBy(node *peer, queues []engine.JobQueue) (isPolled bool) {
+	h.each(queues, func(_ engine.JobQueue, q *hintQueue) { isPolled = isPolled || !q.remotePollAt[node].IsZero() })
+	return isPolled
 }
 
 // schedule sends hints about new jobs on a partition, unless cancel is called first.
@@ -97,6 +105,7 @@ func (h *jobHints) expire() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	maps.DeleteFunc(h.queues, func(_ engine.JobQueue, q *hintQueue) bool {
-		return time.Since(q.remotePollAt) > 3*sweepInterval
+		maps.DeleteFunc(q.remotePollAt, func(_ *peer, at time.Time) bool { return time.Since(at) > 3*sweepInterval })
+		return len(q.remotePollAt) == 0
 	})
 }

@@ -83,6 +83,10 @@ func (jp *jobPoller) collect(
 		if maySkip && marks.areEmpty() {
 			continue
 		}
+		if maySkip && source.node != nil && len(out.Jobs) > 0 && jp.hints.isPolledBy(source.node, queues) {
+			out.IsExhausted = false // that node has workers of its own, and this one has work
+			continue
+		}
 		part := *cmd
 		part.Max -= len(out.Jobs)
 		found, err := jp.activateOn(ctx, caller, &part, source)

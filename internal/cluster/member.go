@@ -121,6 +121,7 @@ func (m *member) start() error {
 	}
 	m.background.Go(func() { m.refreshPeers(m.background.Context()) })
 	m.followChanges()
+	m.background.Every(time.Second, m.c.creations.measure)
 	ctx, cancel := context.WithTimeout(ctx, 3*m.opts.Lease)
 	defer cancel()
 	m.waitUntil(ctx, m.c.hasAllLeaders)

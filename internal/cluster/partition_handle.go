@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
@@ -168,6 +169,7 @@ func (h *partitionHandle) tryLeader(ctx context.Context, r partitionRequest) (an
 	if err != nil {
 		return nil, partition.UnknownOutcome(err)
 	}
+	remote.creationRate.Store(&creationRate{response.CreationRate, time.Now()})
 	return response.decode()
 }
 
@@ -184,5 +186,7 @@ func (m *member) handleExecute(ctx context.Context, _ int64, request commandRequ
 	if request.IsRestricted {
 		r.caller.Access = m.c.Access(request.Caller)
 	}
-	return encodeResponse(r.runOn(ctx, p))
+	response, err := encodeResponse(r.runOn(ctx, p))
+	response.CreationRate = m.c.creations.rate.Load()
+	return response, err
 }

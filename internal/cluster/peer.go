@@ -29,6 +29,8 @@ type peer struct {
 	address   string
 	isRemoved atomic.Bool
 	failedAt  atomic.Pointer[time.Time] // when the last call could not be sent; nil after a successful one
+
+	creationRate atomic.Pointer[creationRate] // from its last response to a command
 }
 
 // isSuspect reports whether the node was unreachable a moment ago.

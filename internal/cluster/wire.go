@@ -75,6 +75,8 @@ type commandResponse struct {
 	Rejection   *engine.Rejection
 	IsNotLeader bool   // the request was not executed
 	Awaited     uint64 // if not 0, the result is a partition.Moved with Value as the held response
+
+	CreationRate uint32 // see creationRouter
 }
 
 // responseTypes lists the types of non-nil command responses by name.
