@@ -74,6 +74,8 @@ type Options struct {
 	ProcessRetention map[string]time.Duration
 	// RequestTimeout applies to blocking requests that do not set their own timeout. The default is 10 seconds.
 	RequestTimeout time.Duration
+	// AnalyticsByAssignee lets the console's Analytics page show user task times per assignee.
+	AnalyticsByAssignee bool
 	// ExpressionTimeout limits the evaluation of one FEEL expression, in addition to the step and memory limits. The
 	// default is 5 seconds.
 	ExpressionTimeout time.Duration
@@ -286,20 +288,21 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 	g.configureListeners(o)
 	host, port := splitAddress(o.Address)
 	g.api = rest.NewAPI(inner, rest.APIOptions{
-		Version:         o.Version,
-		Host:            host,
-		Port:            port,
-		RequestTimeout:  o.RequestTimeout,
-		Expression:      o.ExpressionTimeout,
-		BodyLimit:       o.BodyLimit,
-		DeploymentLimit: o.DeploymentLimit,
-		Protected:       o.Protected,
-		Tenants:         o.Tenants,
-		Provider:        c.provider,
-		Secrets:         o.Secrets,
-		JobOnlySecrets:  o.JobOnlySecrets,
-		Maintenance:     c.maintenance,
-		Logger:          o.Logger,
+		Version:             o.Version,
+		Host:                host,
+		Port:                port,
+		RequestTimeout:      o.RequestTimeout,
+		AnalyticsByAssignee: o.AnalyticsByAssignee,
+		Expression:          o.ExpressionTimeout,
+		BodyLimit:           o.BodyLimit,
+		DeploymentLimit:     o.DeploymentLimit,
+		Protected:           o.Protected,
+		Tenants:             o.Tenants,
+		Provider:            c.provider,
+		Secrets:             o.Secrets,
+		JobOnlySecrets:      o.JobOnlySecrets,
+		Maintenance:         c.maintenance,
+		Logger:              o.Logger,
 	})
 	if err := g.buildHandler(o); err != nil {
 		return nil, errors.Join(err, inner.Close())

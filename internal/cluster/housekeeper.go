@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// housekeeper periodically deletes data that is no longer needed.
+// housekeeper periodically deletes data that is no longer needed, and updates the analytics rollups.
 type housekeeper struct {
 	c       *Cluster
 	trimmed []int64 // last trimmed position, indexed by partition number - 1
@@ -20,6 +20,11 @@ func (h *housekeeper) start() {
 			h.applyRetention()
 		}
 		ticks++
+	})
+	background.Go(func() {
+		h.c.store.MaintainRollups(background.Context(), func(err error) {
+			h.c.opts.Logger.Warn("cannot summarize finished instances for analytics", "error", err)
+		})
 	})
 	if h.c.member != nil {
 		background.Every(10*time.Second, func() { h.cleanDatabase(background.Context()) })

@@ -77,6 +77,7 @@ type Config struct {
 
 	UniqueBusinessIDs    bool // reject duplicate business IDs among a process's active instances
 	GatewayDocumentOrder bool // exclusive gateways take the first true flow instead of the last
+	AnalyticsByAssignee  bool // the Analytics page shows task times per assignee
 
 	Connectors Connectors
 	Secrets    Secrets

@@ -167,6 +167,11 @@ var runtimeSettings = []setting{
 		set:   boolSetter(func(c *Config) *bool { return &c.GatewayDocumentOrder }),
 	},
 	{
+		name: "analytics.by-assignee", flag: "analytics-by-assignee", defaultValue: "false",
+		usage: "show user task times per assignee on the Analytics page",
+		set:   boolSetter(func(c *Config) *bool { return &c.AnalyticsByAssignee }),
+	},
+	{
 		name: "max-body-size", flag: "max-body-size", defaultValue: "4MB",
 		aliases: []string{"camunda.cluster.network.max-message-size", "zeebe.broker.network.max-message-size"},
 		usage:   "maximum size of a JSON request body",

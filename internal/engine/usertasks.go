@@ -104,6 +104,11 @@ func (ut *UserTasks) commitTransition(n *Node, t *state.UserTask, tr *state.Tran
 	}
 	oldAssignee := t.Assignee
 	t.UserTask = tr.Target
+	if t.Assignee == "" {
+		t.AssignedAt = 0
+	} else if oldAssignee == "" || event == bpmn.TaskCreating {
+		t.AssignedAt = ut.tx.now
+	}
 	switch event {
 	case bpmn.TaskCompleting:
 		ut.finish(n, t, taskCompleted)

@@ -25,7 +25,7 @@ var layers = [][]string{
 		"internal/engine/modification"},
 	{"internal/engine/migration", "objectstore", "internal/s3test"},
 	{"internal/engine/batchop", "internal/stream", "internal/storage/replica"},
-	{"internal/engine/commands"},
+	{"internal/engine/commands", "internal/readmodel/analytics"},
 	{"internal/cluster/partition", "internal/readmodel/projection"},
 	{"internal/readmodel/search", "internal/storage/datadir", "internal/postgres/readmodel"},
 	{"internal/cluster/database"},

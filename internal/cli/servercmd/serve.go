@@ -297,6 +297,7 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 		Tenants:              cfg.MultiTenancy,
 		GlobalListeners:      listeners,
 		UniqueBusinessIDs:    cfg.UniqueBusinessIDs,
+		AnalyticsByAssignee:  cfg.AnalyticsByAssignee,
 		GatewayDocumentOrder: cfg.GatewayDocumentOrder,
 	}
 	if p := cfg.OIDC; cfg.AuthMethod == "oidc" {

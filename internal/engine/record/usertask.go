@@ -30,6 +30,7 @@ type UserTask struct {
 	TenantID          string
 	Tags              []string
 	BusinessID        string // of the process instance when this entity was created
+	AssignedAt        int64  // since when it has had an assignee without interruption; 0 if it has none
 }
 
 // Kind implements Record.
@@ -66,4 +67,5 @@ func (r *UserTask) Fields(c *codec.Codec) {
 	c.String(&r.TenantID)
 	c.Strings(&r.Tags)
 	c.String(&r.BusinessID)
+	c.Int64(&r.AssignedAt)
 }

@@ -67,6 +67,8 @@ func (a *API) mountConsoleQuery(
 func (a *API) computeStatistics(ctx context.Context, request consoleQuery) ([]byte, error) {
 	statistics, tasks, body := request.view.Statistics(), search.TaskList{View: request.view}, request.body
 	switch request.name {
+	case "/analytics":
+		return a.computeAnalytics(ctx, statistics, body)
 	case "/incident-groups":
 		var q contract.IncidentSearchQuery
 		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.IncidentGroups)

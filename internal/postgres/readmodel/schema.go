@@ -21,7 +21,7 @@ func Schema() []string {
 		}
 	}
 	return slices.Concat(statements, cursorSchema, dictionarySchema, []string{createValueView, createObjectEntries},
-		reportingSchema())
+		reportingSchema(), []string{projection.MarkMissingRollups("tutti.")})
 }
 
 // createSchema is CREATE SCHEMA IF NOT EXISTS, but needs no privilege on the database if the schema exists.

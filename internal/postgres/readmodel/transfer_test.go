@@ -112,7 +112,11 @@ func dump(t *testing.T, dir string) map[string][]string {
 func TestImportAndExport(t *testing.T) {
 	writeFirst := func(n node) {
 		n.write(1, 1, awkwardRecords()...)
-		n.write(2, 1, instance(instanceKey(2, 1), definition(1), "ACTIVE")...)
+		n.write(2, 1, slices.Concat(instance(instanceKey(2, 1), definition(1), "ACTIVE"),
+			instance(instanceKey(2, 3), definition(1), "COMPLETED"))...)
+		for hasMore, err := true, error(nil); hasMore; check(t, err) {
+			hasMore, err = n.UpdateRollups(t.Context())
+		}
 		check(t, n.Close())
 	}
 	writeSecond := func(n node) {
@@ -128,7 +132,7 @@ func TestImportAndExport(t *testing.T) {
 		return readmodel.Import(t.Context(), tx, dir, func(table string, rows int64) { copied[table] = rows })
 	}
 	check(t, inTransaction(t, imported, importDir))
-	if copied["user_task"] != 3 {
+	if copied["user_task"] != 4 {
 		t.Errorf("progress: %v", copied)
 	}
 	if err := inTransaction(t, imported, importDir); err == nil || !strings.Contains(err.Error(), "already contains") {

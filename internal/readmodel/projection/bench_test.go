@@ -104,3 +104,19 @@ func BenchmarkDeleteExpired(b *testing.B) {
 	}
 	b.ReportMetric(float64(b.N)/(cpuSeconds()-cpu), "PI/cpu-s")
 }
+
+// BenchmarkUpdateRollups measures the deferred work for the analytics of finished one-task instances.
+func BenchmarkUpdateRollups(b *testing.B) {
+	s := open(b, Options{Dir: b.TempDir()})
+	cpu := cpuSeconds()
+	for i := int64(1); i <= int64(b.N); i++ {
+		created, completed := oneTaskInstance(firstKey + 20*i)
+		feed(b, s, 1, i, append(created, completed...)...)
+	}
+	wait(b, s, 1, int64(b.N))
+	b.ResetTimer()
+	projected := cpuSeconds()
+	updateAllRollups(b, s)
+	b.ReportMetric((projected-cpu)*1e6/float64(b.N), "projection-cpu-µs/PI")
+	b.ReportMetric((cpuSeconds()-projected)*1e6/float64(b.N), "rollup-cpu-µs/PI")
+}

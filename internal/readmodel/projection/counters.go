@@ -236,7 +236,7 @@ func (t *counters) decode(row []byte) error {
 	return nil
 }
 
-// recountAll recomputes the counters and blocks from the rows.
+// recountAll recomputes the counters and blocks from the rows, and discards the rollups.
 func (w *writer) recountAll(ctx context.Context) error {
 	w.trimActiveCache(true)
 	t := &w.counters
@@ -255,7 +255,7 @@ func (w *writer) recountAll(ctx context.Context) error {
 			return err
 		}
 	}
-	return w.exec(ctx, rebuildBlocks)
+	return w.exec(ctx, rebuildBlocks+";"+resetRollups)
 }
 
 // addCount adds a delta to a single counter.

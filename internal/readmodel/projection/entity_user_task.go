@@ -54,6 +54,7 @@ func (r *taskExtra) Fields(c *codec.Codec) {
 	c.Strings(&r.Tags)
 	c.String(&r.Action)
 	c.String(&r.ProcessName)
+	c.Int64(&r.AssignedAt)
 }
 
 // ParseMillis converts an ISO 8601 date-time to Unix milliseconds. It returns 0 for an empty or invalid date.

@@ -163,6 +163,9 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	if s.Columns["block"] == nil {
 		statements = append(statements, rebuildBlocks)
 	}
+	if s.Columns[rollupTable.Name] == nil {
+		statements = append(statements, resetRollups)
+	}
 	for name, ddl := range s.Indexes { // indexes that no entity declares
 		if !strings.Contains(createBaseTables, ddl+";") {
 			do("DROP INDEX %s", name)

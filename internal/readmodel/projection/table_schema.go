@@ -71,6 +71,7 @@ func texts(names ...string) (columns []ColumnSchema) {
 // created, purged, imported and exported in both databases.
 var auxiliaryTables = []*TableSchema{
 	labelTable, blockTable, blockElementTable, variableNameTable, pendingDeletionTable, jobMetricTable, usageMetricTable,
+	rollupTable, staleRollupTable,
 }
 
 // Tables returns the tables that a Backend stores.

@@ -160,6 +160,9 @@ func (w *writer) write(ctx context.Context) error {
 	if err := w.extendBlocks(ctx, &w.changes.byKind[record.KindProcessInstance]); err != nil {
 		return err
 	}
+	if err := w.markFinishedInstances(ctx); err != nil {
+		return err
+	}
 	if w.changes.mayFreeDefinitions() {
 		w.interner.lock() // all nodes lock the dictionary before variable names, which prevents a deadlock
 	}
@@ -297,6 +300,9 @@ func (w *writer) mayExist(ctx context.Context, t *table, key int64) (bool, error
 func (w *writer) remove(ctx context.Context, t *table, keys []int64) error {
 	for len(keys) > 0 {
 		n := min(len(keys), w.chunkSize)
+		if err := w.markDeletions(ctx, t, keys[:n]); err != nil {
+			return err
+		}
 		if err := w.countStoredRows(ctx, t, " WHERE key IN ", keys[:n], -1); err != nil {
 			return err
 		}

@@ -15,6 +15,11 @@ import (
 )
 
 func init() {
+	if readmodeltest.IsSelected() {
+		openTemporaryHistory = func(b *testing.B, dir string) *projection.Store {
+			return openMillionInPostgres(b, dir, readmodeltest.URL(b))
+		}
+	}
 	if url := os.Getenv("TUTTI_MILLION_DATABASE"); url != "" {
 		openHistory = func(b *testing.B, dir string) *projection.Store { return openMillionInPostgres(b, dir, url) }
 	}

@@ -312,8 +312,9 @@ func copyTemplates(file string) error {
 
 // These functions are replaced if the history is in PostgreSQL.
 var (
-	openHistory = openMillion
-	serverCPU   = func() time.Duration { return 0 }
+	openHistory          = openMillion
+	openTemporaryHistory = openMillion
+	serverCPU            = func() time.Duration { return 0 }
 )
 
 // millionReader opens the history in the directory that TUTTI_MILLION names, or skips the benchmark.
@@ -322,7 +323,9 @@ func millionReader(b *testing.B, limit time.Duration) *Reader {
 	if dir == "" {
 		b.Skip("TUTTI_MILLION is not set")
 	}
-	return NewReader(openHistory(b, dir), limit)
+	store := openHistory(b, dir)
+	updateRollups(b, store)
+	return NewReader(store, limit)
 }
 
 // BenchmarkMillionTypical measures the searches that the console and typical clients send.

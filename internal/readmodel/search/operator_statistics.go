@@ -58,6 +58,9 @@ type ElementDuration struct {
 // ElementDurations returns the median duration of each element in the matching process instances. A multi-instance
 // activity counts once per iteration.
 func (st Statistics) ElementDurations(ctx context.Context, q Query) (durations []ElementDuration, err error) {
+	if q.validate() == nil && st.selectsLargeProcess(q) {
+		return st.estimateElementDurations(ctx, q)
+	}
 	const ranked = `SELECT id, n, avg(millis) FROM (SELECT e.element_id AS id, x.ended_at - x.started_at AS millis,
 		row_number() OVER (PARTITION BY e.element_id ORDER BY x.ended_at - x.started_at) AS position,
 		count(*) OVER (PARTITION BY e.element_id) AS n FROM (SELECT t.key FROM process_instance t`
