@@ -111,12 +111,11 @@ func dump(t *testing.T, dir string) map[string][]string {
 // the other.
 func TestImportAndExport(t *testing.T) {
 	writeFirst := func(n node) {
-		n.write(1, 1, awkwardRecords()...)
 		n.write(2, 1, slices.Concat(instance(instanceKey(2, 1), definition(1), "ACTIVE"),
 			instance(instanceKey(2, 3), definition(1), "COMPLETED"))...)
-		for hasMore, err := true, error(nil); hasMore; check(t, err) {
-			hasMore, err = n.UpdateRollups(t.Context())
-		}
+		_, err := n.UpdateRollups(t.Context())
+		check(t, err)
+		n.write(1, 1, awkwardRecords()...)
 		check(t, n.Close())
 	}
 	writeSecond := func(n node) {

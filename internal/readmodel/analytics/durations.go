@@ -38,21 +38,27 @@ func (d *Durations) Add(millis int64) {
 		return
 	}
 	d.Total += float64(millis)
-	if millis = min(millis, maxDuration); d.histogram != nil {
-		_ = d.histogram.RecordValue(millis) // fails only outside of the range
-	} else if d.exact = append(d.exact, millis); len(d.exact) > maxExactValues {
-		d.histogram = hdrhistogram.New(1, maxDuration, 2)
-		for _, v := range d.exact {
-			_ = d.histogram.RecordValue(v)
-		}
-		d.exact = nil
+	if d.exact = append(d.exact, min(millis, maxDuration)); len(d.exact) > maxExactValues {
+		d.flush()
 	}
+}
+
+// flush moves the exact values into the histogram. Doing that in batches keeps the histogram in the CPU's cache.
+func (d *Durations) flush() {
+	if d.histogram == nil {
+		d.histogram = hdrhistogram.New(1, maxDuration, 2)
+	}
+	for _, v := range d.exact {
+		_ = d.histogram.RecordValue(v) // fails only outside of the range
+	}
+	d.exact = d.exact[:0]
 }
 
 // buckets returns the non-empty ranges of values in ascending order.
 func (d *Durations) buckets() []hdrhistogram.Bar {
 	bars := []hdrhistogram.Bar{{Count: d.zeros}}
 	if d.histogram != nil {
+		d.flush()
 		bars = append(bars, d.histogram.Distribution()...)
 	}
 	slices.Sort(d.exact)

@@ -158,10 +158,9 @@ type varints struct {
 
 func (v *varints) next() int64 {
 	var u uint64
-	for shift := 0; v.offset < len(v.data); shift += 7 {
-		b := v.data[v.offset]
-		v.offset++
-		if u |= uint64(b&0x7f) << (shift & 63); b < 0x80 {
+	for n, b := range v.data[v.offset:] {
+		if u |= uint64(b&0x7f) << (7 * n & 63); b < 0x80 {
+			v.offset += n + 1
 			return int64(u>>1) ^ -int64(u&1)
 		}
 	}
