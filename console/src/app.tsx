@@ -23,6 +23,7 @@ import { Login } from './pages/login'
 // These pages are loaded on first use.
 const Processes = lazy(() => import('./pages/processes'))
 const Process = lazy(() => import('./pages/processes/process'))
+const Analytics = lazy(() => import('./pages/analytics'))
 const Instances = lazy(() => import('./pages/instances'))
 const Instance = lazy(() => import('./pages/instance'))
 const Incidents = lazy(() => import('./pages/incidents'))
@@ -74,6 +75,10 @@ function Pages() {
           <Route path="/" component={Dashboard} />
           <Route path="/processes" component={Processes} />
           <Route path="/processes/:id" component={Process} />
+          <Route path="/analytics/:id" component={Analytics} />
+          <Route path="/analytics">
+            <Redirect to="/processes" replace />
+          </Route>
           <Route path="/instances" component={Instances} />
           {/* The key resets the page, so a modification plan or dialog never carries over to another instance. */}
           <Route path="/instances/:key">{(params) => <Instance key={params.key} params={params} />}</Route>

@@ -29,6 +29,7 @@ const pages = {
   '/': /open incident/,
   '/processes': 'Order fulfillment',
   '/processes/order-fulfillment?show=time': 'Duration by element',
+  '/analytics/expense-report?target=1d&compare=version:1&trend=table': 'Compared with',
   '/instances': /\d instances/,
   '/instances/{instance}': 'Instance history',
   '/instances/{failing}': 'Retry',

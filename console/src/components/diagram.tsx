@@ -28,7 +28,7 @@ interface Shape {
   id: string
   width: number
   height: number
-  waypoints?: unknown[]
+  waypoints?: { x: number; y: number }[]
   businessObject: { name?: string; $type: string }
 }
 
@@ -192,6 +192,13 @@ function useMarkers(viewer: Viewer | undefined, markers: Record<string, string>,
   }, [viewer, serialized])
 }
 
+// belowFlow returns the position below the last segment of a sequence flow, relative to the flow's bounding box.
+function belowFlow(points: NonNullable<Shape['waypoints']>) {
+  const middle = (axis: 'x' | 'y') =>
+    (points.at(-2)![axis] + points.at(-1)![axis]) / 2 - Math.min(...points.map((point) => point[axis]))
+  return { left: middle('x'), top: middle('y') + 5 }
+}
+
 // useBadges draws the badges as overlays on the diagram.
 function useBadges(viewer: Viewer | undefined, badges: Badge[]) {
   const serialized = toJson(badges)
@@ -213,8 +220,9 @@ function useBadges(viewer: Viewer | undefined, badges: Badge[]) {
       const used = corner.get(elementId) ?? 0
       if (place === 'corner') corner.set(elementId, used + width + 4)
       const round = shape.width < 60
-      const position =
-        place === 'below'
+      const position = shape.waypoints
+        ? belowFlow(shape.waypoints)
+        : place === 'below'
           ? { left: shape.width / 2, top: shape.height + (round ? 22 : 4) }
           : { left: shape.width - (round ? 12 : 14) + used, top: round ? -12 : -9 }
       return [overlays.add(elementId, { position, html, scale: { min: 0.8, max: 1.2 } })]

@@ -50,7 +50,8 @@ export const visibleNavItems = () =>
   navItems().filter((a) => (a.to === '/' ? startPage() === '/' : a.requiresAny.some((o) => can(o))))
 
 // navItemAt returns the navigation item that a path belongs to.
-export const navItemAt = (path: string) => navItems().find(({ to }) => path === to || path.startsWith(to + '/'))
+export const navItemAt = (path: string) =>
+  navItems().find(({ to }) => path === to || path.replace(/^\/analytics\//, '/processes/').startsWith(to + '/'))
 
 // useScrollToCurrentLink returns a ref for a menu, and keeps its current link visible on a narrow screen.
 export function useScrollToCurrentLink(pathname?: string) {

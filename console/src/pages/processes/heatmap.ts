@@ -8,7 +8,7 @@ import { formatCount, formatDuration } from '../../lib/format'
 export type Metric = 'counts' | 'time' | 'incidents'
 
 // heatClass returns heat-1 to heat-5 relative to max, or no class for values up to 2% of max.
-const heatClass = (value: number, max: number) =>
+export const heatClass = (value: number, max: number) =>
   value > max * 0.02 ? `heat-${Math.min(5, 1 + Math.floor(Math.sqrt(value / max) * 4.99))}` : ''
 
 // buildHeatmap returns the diagram markers and badges for a metric.

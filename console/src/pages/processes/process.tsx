@@ -7,7 +7,7 @@ import { useAll } from '../../api/list'
 import { elementName, useModel } from '../../api/process-model'
 import { useApi } from '../../api/query'
 import { sum } from '../../api/series'
-import { can } from '../../api/server-info'
+import { can, serverInfo } from '../../api/server-info'
 import { tenantQuery, useTenant } from '../../api/tenant'
 import { type FilterState, useFilter } from '../../api/use-filter'
 import { useVersionsOf } from '../../api/versions'
@@ -193,6 +193,11 @@ export default function Process({ params }: { params: { id: string } }) {
             <button className="btn plain" onClick={() => confirmDeleteVersion(definition, versions, navigate)}>
               Delete version
             </button>
+          )}
+          {serverInfo.hasConsoleRoutes && can('searchProcessInstances') && (
+            <Link className="btn" href={`/analytics/${encodeURIComponent(id)}${tenantQuery(tenant)}`}>
+              Analytics
+            </Link>
           )}
           {can('createDeployment') && (
             <Link className="btn" href={`/models/${encodeURIComponent(id)}${tenantQuery(definition?.tenantId)}`}>

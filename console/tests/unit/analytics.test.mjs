@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { divide, dividePrevious, parsePeriod } from '../../src/lib/analytics-period.ts'
+import { parseDurationRange, toDurationRangeText } from '../../src/lib/duration.ts'
+import { parseLocalTime, toLocalTime } from '../../src/lib/time-zone.ts'
+
+test('a running period is compared with the same part of the previous one', () => {
+  const now = parseLocalTime('2026-01-10T09:30')
+  const period = parsePeriod('3d', now)
+  const days = (bounds) => bounds.map((bound) => toLocalTime(bound).slice(8)).join(' ')
+  assert.equal(days(divide(period)), '08T00:00 09T00:00 10T00:00 11T00:00')
+  assert.equal(days(dividePrevious(period, now)), '05T00:00 06T00:00 07T00:00 07T09:30')
+  assert.deepEqual(
+    ['1d', '365d'].map((text) => divide(parsePeriod(text, now)).length - 1),
+    [24, 53],
+  )
+  for (const text of ['0d', '..today', '2027-01-01..']) assert.throws(() => parsePeriod(text, now), /Expected/)
+})
+
+test('ranges of durations are parsed exactly', () => {
+  assert.deepEqual(parseDurationRange('1.5h .. 2d'), { from: 5_400_000, to: 172_800_000 })
+  for (const text of ['90m..2d', '..500ms', '4h..']) assert.equal(toDurationRangeText(parseDurationRange(text)), text)
+  for (const text of ['4h', '4..5', '2d..1d', '..0s']) assert.throws(() => parseDurationRange(text), /Expected/)
+})
