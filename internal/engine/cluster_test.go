@@ -169,6 +169,10 @@ func (tc *testCluster) applyOutcome(p *testPartition, out *engine.Outcome) {
 	}
 	for _, r := range records {
 		tc.project(r)
+		// Nodes project partitions in any order, and a read by key waits only for the partition of the key.
+		if key := r.RecordKey(); key != 0 && engine.PartitionOf(key) != p.number {
+			tc.violations = append(tc.violations, fmt.Sprintf("partition %d wrote %T with key %d", p.number, r, key))
+		}
 	}
 	for _, r := range out.Replies {
 		switch v := r.Value.(type) {

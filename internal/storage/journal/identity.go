@@ -16,7 +16,7 @@ import (
 // Format is the storage format that this version writes, and oldestFormat the oldest that it reads. Increment Format if
 // older versions would misread the data. Appending a field to a value does not require that.
 const (
-	Format       = 7
+	Format       = 8
 	oldestFormat = 6
 )
 
