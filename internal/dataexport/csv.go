@@ -23,6 +23,9 @@ type List struct {
 // listItem holds the fields of a search result.
 type listItem map[string]json.RawMessage
 
+// instanceKey returns "" for an item outside of any process instance, such as the audit entry of a deployment.
+func (i listItem) instanceKey() string { return plainText(i["processInstanceKey"]) }
+
 // Write writes a header and all matches.
 func (l List) Write(ctx context.Context, api API, w io.Writer) error {
 	out := csvWriter{csv.NewWriter(w)}
@@ -43,20 +46,22 @@ func (l List) Write(ctx context.Context, api API, w io.Writer) error {
 }
 
 func (l List) writeItems(ctx context.Context, api API, out csvWriter, items []listItem) error {
-	keys := make([]string, len(items))
-	for i, item := range items {
-		keys[i] = plainText(item["processInstanceKey"])
+	var keys []string
+	for _, item := range items {
+		if key := item.instanceKey(); key != "" {
+			keys = append(keys, key)
+		}
 	}
 	variables, err := loadVariableColumns(ctx, api, keys, l.Variables)
 	if err != nil {
 		return err
 	}
-	for i, item := range items {
+	for _, item := range items {
 		cells, err := l.cells(ctx, api, item)
 		if err != nil {
 			return err
 		}
-		values, err := variables.cells(ctx, api, keys[i])
+		values, err := variables.cells(ctx, api, item.instanceKey())
 		if err != nil {
 			return err
 		}

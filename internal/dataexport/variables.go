@@ -50,7 +50,7 @@ func loadVariableColumns(ctx context.Context, api API, instanceKeys, names []str
 	if len(names) > MaxVariables {
 		return columns, fmt.Errorf("expected at most %d variables, found %d", MaxVariables, len(names))
 	}
-	if len(names) == 0 {
+	if len(names) == 0 || len(instanceKeys) == 0 {
 		return columns, nil
 	}
 	for page, err := range processVariables(ctx, api, instanceKeys, names) {

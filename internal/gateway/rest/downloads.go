@@ -93,6 +93,9 @@ func decodeParameter(query url.Values, name string, into any) *Problem {
 	if err := decoder.Decode(into); err != nil {
 		return invalidParameter(name, "is not the expected JSON: "+err.Error())
 	}
+	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
+		return invalidParameter(name, "has text after its JSON value")
+	}
 	return nil
 }
 
@@ -169,7 +172,7 @@ func (c callerAPI) call(ctx context.Context, method, path string, body any) (jso
 		isTransient := response.Code >= http.StatusServiceUnavailable
 		if !isTransient || attempt == downloadPageAttempts || !service.Sleep(ctx, time.Second) {
 			var failure struct{ Title, Detail string }
-			_ = json.Unmarshal(response.Body.Bytes(), &failure) // otherwise the status has to do
+			_ = json.Unmarshal(response.Body.Bytes(), &failure) // without a problem body, only the status is reported
 			return nil, &Problem{Status: max(response.Code, http.StatusBadRequest), Title: failure.Title, Detail: failure.Detail}
 		}
 	}

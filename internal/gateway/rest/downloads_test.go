@@ -116,6 +116,28 @@ func TestDownloadsCoverAllPagesAndWholeValues(t *testing.T) {
 	}
 }
 
+func TestItemsWithoutInstanceHaveEmptyVariableColumns(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deployFiles("mail.bpmn", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+		xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">
+		<message id="m" name="mail"/><message id="r" name="reply">
+			<extensionElements><zeebe:subscription correlationKey="=n"/></extensionElements></message>
+		<process id="mail" isExecutable="true">
+		<startEvent id="received"><messageEventDefinition messageRef="m"/></startEvent>
+		<startEvent id="start"/><sequenceFlow id="a" sourceRef="start" targetRef="wait"/>
+		<receiveTask id="wait" messageRef="r"/></process></definitions>`)
+	expectRows := func(want ...string) {
+		t.Helper()
+		got := s.downloadCSV("/list?operation=searchMessageSubscriptions&variable=n", "messageName", "variable:n")
+		if slices.Sort(got); !slices.Equal(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	expectRows("mail|")
+	s.start("mail", `{"n":7}`)
+	expectRows("mail|", "reply|7")
+}
+
 func TestOnlySearchesCanBeDownloaded(t *testing.T) {
 	for _, op := range contract.Operations {
 		isSearch, canDownload := strings.HasSuffix(op.Path, "/search"), len(searchColumns()[op.ID]) > 0
@@ -128,6 +150,7 @@ func TestOnlySearchesCanBeDownloaded(t *testing.T) {
 		"/list?operation=createUser":                           "must be a search",
 		"/list?operation=searchUsersForGroup":                  "groupId",
 		`/list?operation=searchJobs&filter={"colour":1}`:       "colour",
+		`/list?operation=searchJobs&filter={},"type":"a"}`:     "text after",
 		"/list?operation=searchUsers&variable=a":               "process instances",
 		"/event-log?process=p&format=pdf":                      "csv or xes",
 		`/event-log?process=p&format=xes&filter={"state":"X"}`: "state",
