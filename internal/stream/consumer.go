@@ -102,7 +102,7 @@ func (c *consumer) stop(ctx context.Context) {
 	deadline = deadline.Add(-time.Until(deadline) / 2)
 	for ctx.Err() == nil && (!hasDeadline || time.Now().Before(deadline)) &&
 		c.delivered.Load() < c.head.Load() && c.failure.Load() == nil && c.opts.Status() != Paused {
-		c.sleep(5 * time.Millisecond)
+		service.Sleep(ctx, 5*time.Millisecond)
 	}
 	c.background.Stop()
 	c.background.Wait()
@@ -117,17 +117,7 @@ func (c *consumer) stop(ctx context.Context) {
 func (c *consumer) notify(e journal.Entry) {
 	c.buffer.add(newBatch(e))
 	c.head.Store(e.Position)
-	select {
-	case c.wake <- struct{}{}:
-	default:
-	}
-}
-
-func (c *consumer) sleep(d time.Duration) {
-	select {
-	case <-time.After(d):
-	case <-c.background.Stopping():
-	}
+	service.Signal(c.wake)
 }
 
 // run delivers events until the consumer stops.
@@ -146,7 +136,7 @@ func (c *consumer) run() {
 			retryDelay = minRetryDelay
 		} else if ctx.Err() == nil {
 			c.recordFailure(err)
-			c.sleep(retryDelay/2 + rand.N(retryDelay/2))
+			service.Sleep(ctx, retryDelay/2+rand.N(retryDelay/2))
 			retryDelay = min(2*retryDelay, maxRetryDelay)
 		}
 	}
@@ -163,7 +153,7 @@ func (c *consumer) step(ctx context.Context) error {
 		hasCaughtUp = c.fetched.Load() >= head
 	}
 	if c.opts.Status() == Paused && len(c.pending) > 0 { // checked last, so that no event from after a pause escapes
-		c.sleep(minRetryDelay)
+		service.Sleep(ctx, minRetryDelay)
 		return nil
 	}
 	if err := c.deliver(ctx); err != nil {
@@ -174,7 +164,7 @@ func (c *consumer) step(ctx context.Context) error {
 		c.log.Info("the exporter has recovered")
 	}
 	if hasCaughtUp && len(c.pending) == 0 {
-		c.sleep(lingerTime)
+		service.Sleep(ctx, lingerTime)
 	}
 	return nil
 }

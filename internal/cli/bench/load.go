@@ -9,6 +9,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // maxFailures is the number of consecutive failures after which a run is aborted.
@@ -45,27 +47,12 @@ func (w *window) waitForNext(ctx context.Context, warmup time.Duration) (time.Ti
 	now := time.Now()
 	if w.interval > 0 {
 		due := w.from.Add(-warmup).Add(time.Duration(w.scheduled.Add(1)) * w.interval)
-		if !sleep(ctx, due.Sub(now)) {
+		if !service.Sleep(ctx, due.Sub(now)) {
 			return due, false
 		}
 		now = due
 	}
 	return now, now.Before(w.to) && ctx.Err() == nil
-}
-
-// sleep waits for d and returns false if ctx is done first.
-func sleep(ctx context.Context, d time.Duration) bool {
-	if d <= 0 {
-		return ctx.Err() == nil
-	}
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-timer.C:
-		return true
-	}
 }
 
 func (w *window) recordFailure(err error) {
@@ -89,12 +76,12 @@ func (w *window) send(ctx context.Context, request func() error) bool {
 			return false
 		case !errors.Is(err, errBackpressure):
 			w.recordFailure(err)
-			sleep(ctx, 10*time.Millisecond)
+			service.Sleep(ctx, 10*time.Millisecond)
 			return false
 		}
 		w.refused.Add(1)
 		longest := min(5<<min(attempt, 6), 200)
-		if !sleep(ctx, time.Duration(1+rand.IntN(longest))*time.Millisecond) {
+		if !service.Sleep(ctx, time.Duration(1+rand.IntN(longest))*time.Millisecond) {
 			return false
 		}
 	}
@@ -121,7 +108,7 @@ func (r *run) measureUsage(ctx context.Context, w *window) func(int64) (cpu, gen
 		ok, ownOK   bool
 	}
 	take := func(at time.Time) sample {
-		sleep(ctx, time.Until(at))
+		service.Sleep(ctx, time.Until(at))
 		var s sample
 		s.server, s.ok = readUsage(r.PID)
 		s.own, s.ownOK = readUsage(os.Getpid())

@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // Spawned is a Tutti server that runs as a child process for a benchmark.
@@ -114,7 +116,7 @@ func (s *Spawned) waitReady(ctx context.Context, ready <-chan addresses) error {
 			return nil
 		}
 		last = fmt.Sprintf("%d %.200s %v", status, body, err)
-		sleep(ctx, time.Millisecond)
+		service.Sleep(ctx, time.Millisecond)
 	}
 	return fmt.Errorf("GET /v2/topology did not return 200 within %v; last response: %s", startTimeout, last)
 }

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 const (
@@ -202,7 +204,7 @@ func (l *taskLoad) completeJobs(ctx context.Context, c apiClient, t *tally) {
 // drain waits until all created instances have completed, or none has for drainTimeout.
 func (l *taskLoad) drain(ctx context.Context) {
 	done, progressAt := l.done.Load(), time.Now()
-	for done < l.created.Load() && time.Since(progressAt) < drainTimeout && sleep(ctx, 5*time.Millisecond) {
+	for done < l.created.Load() && time.Since(progressAt) < drainTimeout && service.Sleep(ctx, 5*time.Millisecond) {
 		if n := l.done.Load(); n > done {
 			done, progressAt = n, time.Now()
 		}

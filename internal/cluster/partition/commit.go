@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
@@ -49,10 +50,7 @@ func (p *Partition) commitLoop() {
 			leadershipErr = p.confirmLeadership()
 		}
 		p.rounds.unsynced.Add(-1)
-		select {
-		case p.rounds.synced <- struct{}{}:
-		default:
-		}
+		service.Signal(p.rounds.synced)
 		for _, r := range c.permits {
 			p.limiter.release(r.priority, r.size)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/watermark"
 )
 
@@ -59,7 +60,7 @@ func (s *Store) Feed(b Batch) error {
 	s.queue = append(s.queue, item)
 	s.queueBytes += item.bytes
 	s.bytesFed += item.bytes
-	signal(s.wake)
+	service.Signal(s.wake)
 	return nil
 }
 
@@ -81,14 +82,6 @@ func estimateSize(records []record.Record) (n int64) {
 		}
 	}
 	return n + 100
-}
-
-// signal sends on a channel without blocking.
-func signal(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
 }
 
 // Wait blocks until queries see a partition's batches up to position. It fails with ctx's error, ErrClosed or
@@ -120,7 +113,7 @@ func (s *Store) Wait(ctx context.Context, partition int32, position int64) error
 		stop = s.acquired[partition]
 	}
 	s.mu.Unlock()
-	signal(s.flushNow)
+	service.Signal(s.flushNow)
 	err := mark.Wait(ctx, position, stop)
 	if errors.Is(err, watermark.ErrStopped) {
 		return s.stopCause()
