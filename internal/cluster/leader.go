@@ -66,7 +66,7 @@ func (l *leader) run(ctx context.Context) (err error) {
 // acquire claims the lease and appends the opening row.
 func (l *leader) acquire(ctx context.Context) (*partition.Takeover, error) {
 	m := l.m
-	lease, err := l.awaitTurn(ctx)
+	lease, err := l.waitUntilClaimable(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -99,9 +99,9 @@ func keyFloorAt(now time.Time) int64 {
 	return 1024 * now.Sub(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)).Milliseconds()
 }
 
-// awaitTurn follows the log until the lease may be claimed: no other node holds it, or that node and this one can reach
-// each other. It returns database.ErrLeaseChanged if the plan has changed.
-func (l *leader) awaitTurn(ctx context.Context) (database.Lease, error) {
+// waitUntilClaimable follows the log until the lease may be claimed: no other node holds it, or that node and this
+// one can reach each other. It returns database.ErrLeaseChanged if the plan has changed.
+func (l *leader) waitUntilClaimable(ctx context.Context) (database.Lease, error) {
 	m, i := l.m, l.handle.number-1
 	for {
 		current := m.membership()

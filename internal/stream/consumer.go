@@ -38,7 +38,7 @@ type consumer struct {
 	fetched   atomic.Int64 // converted to events
 	delivered atomic.Int64
 	cursor    atomic.Int64 // known to be stored
-	released  atomic.Int64 // given up to trimming because of the backlog limit
+	released  atomic.Int64 // may be trimmed without delivery, because of the backlog limit
 
 	backlog                     atomic.Pointer[Backlog]
 	failure                     atomic.Pointer[error] // of the latest attempt; nil after a success
@@ -50,7 +50,7 @@ type consumer struct {
 	failureLoggedAt  time.Time
 	recoveryLoggedAt time.Time
 
-	// Owned by the other goroutine.
+	// Owned by the goroutine that runs maintain.
 	isCursorStale  bool
 	previousHead   int64
 	sourceLoggedAt time.Time

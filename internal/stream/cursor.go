@@ -19,7 +19,7 @@ func (c *consumer) maintain() {
 }
 
 // storeCursor advances the cursor to the delivered position. After a failure it first reads the cursor again, because
-// the failed call or a previous owner may have moved it.
+// the failed call or a previous leader may have moved it.
 func (c *consumer) storeCursor(ctx context.Context) error {
 	if c.isCursorStale {
 		cursor, err := c.opts.Source.Cursor(ctx, c.exporter.Name, c.partition)

@@ -22,7 +22,7 @@ type Options struct {
 	Logger    *slog.Logger
 }
 
-// Runner runs the exporters of the partitions that a node owns. Without exporters it does nothing and never calls the
+// Runner runs the exporters of the partitions that a node leads. Without exporters it does nothing and never calls the
 // Source. It is safe for concurrent use, except that Start and Stop of one partition must not overlap.
 type Runner struct {
 	opts Options
@@ -63,7 +63,7 @@ func (r *Runner) Start(ctx context.Context, partition int32, head int64) error {
 }
 
 // Stop ends the export of a partition, if it was started. Until ctx is done, it lets healthy sinks catch up and stores
-// the cursors, which avoids duplicates. A fenced owner passes a canceled context.
+// the cursors, which avoids duplicates. A fenced leader passes a canceled context.
 func (r *Runner) Stop(ctx context.Context, partition int32) {
 	r.mu.Lock()
 	consumers := r.consumers[partition]

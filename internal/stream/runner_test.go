@@ -239,7 +239,7 @@ func TestSourceFailures(t *testing.T) {
 		f.expect("", 0)
 		f.locked(func() { f.readErr = nil })
 		f.expect("1.0 2.0", 2)
-		f.locked(func() { f.cursor = 3 }) // a late write of another owner
+		f.locked(func() { f.cursor = 3 }) // a late write of another leader
 		f.commit(1)
 		f.expect("3.0 4.0", 4)
 	})
@@ -251,7 +251,7 @@ func TestHangingSinkHasBoundedBacklogAndReceivesGapAfterRestart(t *testing.T) {
 		f.start()
 		f.commit(10)
 		f.expect("", 0)
-		got, err := f.newRunner(f.exporter).Statuses(f.t.Context(), 1) // on a node that owns nothing
+		got, err := f.newRunner(f.exporter).Statuses(f.t.Context(), 1) // on a node that leads no partition
 		want := ExporterStatus{Name: "e", Status: Exporting, LagMillis: 30_000, BacklogBatches: 3, BacklogBytes: 300,
 			SkippedBatches: 7}
 		if err != nil || got[0] != want || f.runner.BlockedBy(1) != "" {

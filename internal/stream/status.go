@@ -20,7 +20,7 @@ type ExporterStatus struct {
 	Error          string `json:"error,omitempty"` // current failure on one of this node's partitions
 }
 
-// Statuses returns the status of each exporter for the partitions from 1 to partitions, whichever node owns them.
+// Statuses returns the status of each exporter for the partitions from 1 to partitions, whichever node leads them.
 func (r *Runner) Statuses(ctx context.Context, partitions int32) ([]ExporterStatus, error) {
 	all := make([]ExporterStatus, len(r.opts.Exporters))
 	for i, e := range r.opts.Exporters {
@@ -60,7 +60,7 @@ func (r *Runner) addBacklog(ctx context.Context, s *ExporterStatus, partition in
 	s.BacklogBatches += b.Head - first + 1
 	s.BacklogBytes += b.Bytes
 	s.LagMillis = max(s.LagMillis, r.lagMillis(&b))
-	if first > cursor+1 { // unless the owner has advanced the cursor and trimmed in the meantime
+	if first > cursor+1 { // unless the leader has advanced the cursor and trimmed in the meantime
 		cursor, err = r.opts.Source.Cursor(ctx, s.Name, partition)
 	}
 	return max(0, first-cursor-1), err

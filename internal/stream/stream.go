@@ -1,7 +1,7 @@
 // Package stream delivers the lifecycle events in the partitions' logs to exporters: at least once, in order per
 // partition, and without ever blocking the engine.
 //
-// The owner of a partition calls Runner.Start before it executes commands, Notify after each durable batch, and Stop
+// The partition leader calls Runner.Start before it executes commands, Notify after each durable batch, and Stop
 // when it releases the partition. It trims the log no further than TrimLimit.
 //
 // Each exporter has a cursor per partition: the last position whose events were all delivered. Stored cursors do not

@@ -33,19 +33,19 @@ type API struct {
 
 // APIOptions configures an API.
 type APIOptions struct {
-	Version        string
-	RequestTimeout time.Duration // default 10 s
-	// AnalyticsByAssignee includes user task times per assignee in analytics.
-	AnalyticsByAssignee bool
-	Expression          time.Duration // time limit for evaluating an expression; default 5 s
-	BodyLimit           int64         // reported in the system configuration; see Options.MaxBody
-	DeploymentLimit     int64         // total bytes per deployment; default 16 MiB
-	Host                string        // reported in the topology
-	Port                int32
-	Protected           bool           // authentication is required
-	Provider            *oidc.Provider // nil means password authentication
-	Logger              *slog.Logger
-	Tenants             bool // multi-tenancy is enabled
+	Version         string
+	RequestTimeout  time.Duration // default 10 s
+	Expression      time.Duration // time limit for evaluating an expression; default 5 s
+	BodyLimit       int64         // reported in the system configuration; see Options.MaxBody
+	DeploymentLimit int64         // total bytes per deployment; default 16 MiB
+	Host            string        // reported in the topology
+	Port            int32
+	Protected       bool           // authentication is required
+	Provider        *oidc.Provider // nil means password authentication
+	Logger          *slog.Logger
+	Tenants         bool // multi-tenancy is enabled
+
+	AnalyticsByAssignee bool // analytics include user task times per assignee
 
 	Maintenance *maintenance.Controller // the default keeps its state in memory and has no backups
 

@@ -135,15 +135,15 @@ func TestRetentionCoversOnlyAcquiredPartitions(t *testing.T) {
 	_, err := a.view.ProcessDefinition(t.Context(), d.Key)
 	check(t, err)
 
-	var owners sync.WaitGroup
+	var leaders sync.WaitGroup
 	for _, n := range []node{connect(t, url, 2), connect(t, url, 2), connect(t, url, 3)} {
-		owners.Go(func() {
+		leaders.Go(func() {
 			if _, err := n.DeleteExpired(t.Context(), 2*startedAt); err != nil {
 				t.Error(err)
 			}
 		})
 	}
-	owners.Wait()
+	leaders.Wait()
 	a.expectInstances("COMPLETED", 0)
 	for _, table := range []string{"process_definition", "pending_deletion", "block", "block_element", "label"} {
 		if rows := queryText(t, url, "TABLE tutti."+table); rows != "" {
@@ -154,7 +154,7 @@ func TestRetentionCoversOnlyAcquiredPartitions(t *testing.T) {
 
 func TestChangesReachOtherNodes(t *testing.T) {
 	url := readmodeltest.URL(t)
-	owner, watcher := connect(t, url, 2), connect(t, url, 1)
+	leader, watcher := connect(t, url, 2), connect(t, url, 1)
 	polled, buffer := projection.Positions{}, make([]projection.Change, 100)
 	poll := func(from node) (changes []projection.Change, isLost bool) {
 		encoded, err := cbor.Marshal(from.ExportChanges(polled))
@@ -168,20 +168,20 @@ func TestChangesReachOtherNodes(t *testing.T) {
 		return buffer[:n], isLost
 	}
 	changed := watcher.Changed()
-	owner.write(2, 1, instance(instanceKey(2, 1), definition(1), "ACTIVE")...)
-	changes, isLost := poll(owner)
+	leader.write(2, 1, instance(instanceKey(2, 1), definition(1), "ACTIVE")...)
+	changes, isLost := poll(leader)
 	if isLost || len(changes) != 4 || watcher.Dictionary().ProcessCount() != 1 || changes[3].Assignment == nil {
 		t.Fatalf("%+v, lost %v", changes, isLost)
 	}
 	<-changed
 	changed = watcher.Changed()
-	if changes, isLost := poll(owner); isLost || len(changes) > 0 || watcher.Changed() != changed {
-		t.Errorf("an idle owner causes a notification or %+v, lost %v", changes, isLost)
+	if changes, isLost := poll(leader); isLost || len(changes) > 0 || watcher.Changed() != changed {
+		t.Errorf("an idle leader causes a notification or %+v, lost %v", changes, isLost)
 	}
 	if set := watcher.ExportChanges(nil); len(set.Changes) > 0 || len(set.UpTo) != 1 {
 		t.Errorf("imported changes are exported again: %+v", set)
 	}
-	owner.write(2, 2, instance(instanceKey(2, 2), definition(1), "ACTIVE")...)
+	leader.write(2, 2, instance(instanceKey(2, 2), definition(1), "ACTIVE")...)
 	if _, isLost := poll(connect(t, url, 2)); !isLost {
 		t.Error("the changes before a takeover were skipped silently")
 	}

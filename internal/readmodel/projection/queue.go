@@ -14,6 +14,9 @@ import (
 // maxTransactionRecords limits a transaction to a few tens of milliseconds.
 const maxTransactionRecords = 8000
 
+// bytesPerRecord is the estimated memory use of a record without its large fields.
+const bytesPerRecord = 300
+
 // recentWaitWindow is how long after a blocked Wait the store expects another one.
 const recentWaitWindow = time.Second
 
@@ -28,13 +31,13 @@ func (s *Store) Feed(b Batch) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for s.queueBytes > 0 && s.queueBytes+item.bytes > s.queueLimit && !s.closed && !s.noBackpressure &&
-		s.owns(b.Partition) {
+		s.isWriterOf(b.Partition) {
 		s.space.Wait()
 	}
 	if s.closed {
 		return ErrClosed
 	}
-	if !s.owns(b.Partition) {
+	if !s.isWriterOf(b.Partition) {
 		return ErrNotAcquired
 	}
 	last := s.fed[b.Partition]
@@ -55,7 +58,7 @@ func (s *Store) Feed(b Batch) error {
 				b.Position, b.Partition, kind)
 		}
 	}
-	item.at, item.ownership = time.Now(), s.acquired[b.Partition]
+	item.at, item.acquisition = time.Now(), s.acquired[b.Partition]
 	s.fed[b.Partition] = b.Position
 	s.queue = append(s.queue, item)
 	s.queueBytes += item.bytes
@@ -67,7 +70,7 @@ func (s *Store) Feed(b Batch) error {
 // estimateSize returns the approximate memory use of records in bytes.
 func estimateSize(records []record.Record) (n int64) {
 	for _, r := range records {
-		n += 300
+		n += bytesPerRecord
 		switch r := r.(type) {
 		case *record.Variable:
 			n += int64(len(r.Value))
@@ -88,7 +91,7 @@ func estimateSize(records []record.Record) (n int64) {
 // ErrNotAcquired.
 func (s *Store) Wait(ctx context.Context, partition int32, position int64) error {
 	s.mu.Lock()
-	if !s.owns(partition) {
+	if !s.isWriterOf(partition) {
 		s.mu.Unlock()
 		return s.stopCause()
 	}
@@ -231,7 +234,7 @@ func (s *Store) awaitMoreBatches() {
 
 // hasFullTransaction reports whether a queue of the given size must be written without further delay.
 func (s *Store) hasFullTransaction(queueBytes int64) bool {
-	return queueBytes > min(300*maxTransactionRecords, s.queueLimit/2)
+	return queueBytes > min(bytesPerRecord*maxTransactionRecords, s.queueLimit/2)
 }
 
 // dequeue removes and returns the batches for one transaction, and their effect on the cursors.
@@ -305,7 +308,7 @@ func (s *Store) writeNext(ctx context.Context, retry *time.Timer) bool {
 // advance records committed positions and wakes the callers of Wait and Feed. The caller must hold s.mu.
 func (s *Store) advance(positions Positions) {
 	for partition, position := range positions {
-		if !s.owns(partition) || position < s.projected[partition] {
+		if !s.isWriterOf(partition) || position < s.projected[partition] {
 			continue
 		}
 		s.projected[partition], s.fed[partition] = position, max(position, s.fed[partition])

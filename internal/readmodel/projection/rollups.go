@@ -126,7 +126,8 @@ func (s *Store) MaintainRollups(ctx context.Context, report func(error)) {
 		took := time.Since(start)
 		_, queuedBytes := s.Pending()
 		// Rows are written in bursts, so a short pause may see only the queue.
-		if float64(s.Rows()-rows+queuedBytes/300) > busyRowsPerSecond*max(pause+took, s.linger).Seconds() {
+		newRows := s.Rows() - rows + queuedBytes/bytesPerRecord
+		if float64(newRows) > busyRowsPerSecond*max(pause+took, s.linger).Seconds() {
 			took *= busyPauseFactor
 		}
 		if pause = took; !hasMore || err != nil {

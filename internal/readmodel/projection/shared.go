@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	// ErrNotAcquired is returned by Feed and Wait of a shared store for a partition that it does not own.
+	// ErrNotAcquired is returned by Feed and Wait of a shared store for a partition that it has not acquired.
 	ErrNotAcquired = errors.New("this node does not write the read model of the partition")
 
 	errNoFile = errors.New("the read model is in a database server, not in a file")
@@ -24,8 +24,8 @@ const (
 	countersMaxAge  = 10 * time.Second // of the other nodes' contribution to Store.Count
 )
 
-// ownership represents one period in which a store owns a partition. It is closed when the period ends.
-type ownership chan struct{}
+// acquisition represents one period from Acquire to Release. It is closed when the period ends.
+type acquisition chan struct{}
 
 // IsShared reports whether the store writes to a Backend, together with the stores of other nodes.
 func (s *Store) IsShared() bool { return s.metadata != nil }
@@ -50,8 +50,8 @@ func (s *Store) openShared(backend Backend) error {
 }
 
 // Acquire makes the store the writer of a partition and returns the stored position. The caller then feeds the batches
-// after it. A former owner may still be writing the same batches; each takes effect once. A store that is not shared
-// owns all partitions.
+// after it. The previous leader may still be writing the same batches; each takes effect once. A store that is not
+// shared writes all partitions.
 func (s *Store) Acquire(ctx context.Context, partition int32) (position int64, err error) {
 	if !s.IsShared() {
 		return s.Position(partition), nil
@@ -66,7 +66,7 @@ func (s *Store) Acquire(ctx context.Context, partition int32) (position int64, e
 	if s.closed {
 		return 0, ErrClosed
 	}
-	s.acquired[partition] = make(ownership)
+	s.acquired[partition] = make(acquisition)
 	s.skipTo(Positions{partition: cursors[partition]})
 	return cursors[partition], nil
 }
@@ -87,8 +87,10 @@ func (s *Store) Release(partition int32) {
 	s.dropObsoleteBatches()
 }
 
-// owns reports whether the store writes a partition. The caller must hold s.mu.
-func (s *Store) owns(partition int32) bool { return !s.IsShared() || s.acquired[partition] != nil }
+// isWriterOf reports whether the store writes a partition. The caller must hold s.mu.
+func (s *Store) isWriterOf(partition int32) bool {
+	return !s.IsShared() || s.acquired[partition] != nil
+}
 
 // readCursors returns the stored positions, and loads the dictionary entries that the rows up to them use.
 func (s *Store) readCursors(ctx context.Context) (Positions, error) {
@@ -128,7 +130,7 @@ func (s *Store) skipTo(positions Positions) {
 // must hold s.mu.
 func (s *Store) dropObsoleteBatches() {
 	s.queue = slices.DeleteFunc(s.queue, func(b queuedBatch) bool {
-		isObsolete := b.ownership != s.acquired[b.Partition] || b.Position <= s.projected[b.Partition]
+		isObsolete := b.acquisition != s.acquired[b.Partition] || b.Position <= s.projected[b.Partition]
 		if isObsolete {
 			s.queueBytes -= b.bytes
 		}

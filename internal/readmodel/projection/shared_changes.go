@@ -23,9 +23,9 @@ func (s *Store) IsWatched() bool { return s.watchers.Load() > 0 }
 
 // ExportChanges returns the changes of the acquired partitions after the given positions.
 func (s *Store) ExportChanges(after Positions) ChangeSet {
-	owned := s.Positions()
+	acquired := s.Positions()
 	isNew := func(positions Positions) bool {
-		for partition := range owned {
+		for partition := range acquired {
 			if positions[partition] > after[partition] {
 				return true
 			}
@@ -36,7 +36,7 @@ func (s *Store) ExportChanges(after Positions) ChangeSet {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	set := ChangeSet{UpTo: Positions{}, IsLost: isNew(f.evicted)}
-	for partition := range owned {
+	for partition := range acquired {
 		set.UpTo[partition] = f.reached[partition]
 	}
 	for _, t := range f.transactions {

@@ -63,7 +63,7 @@ type Store struct {
 
 	mu             sync.Mutex
 	space          *sync.Cond // signaled when the queue shrinks
-	acquired       map[int32]ownership
+	acquired       map[int32]acquisition
 	queue          []queuedBatch
 	queueBytes     int64
 	queueLimit     int64
@@ -97,9 +97,9 @@ type Store struct {
 
 type queuedBatch struct {
 	Batch
-	at        time.Time
-	bytes     int64
-	ownership ownership // nil unless the store is shared
+	at          time.Time
+	bytes       int64
+	acquisition acquisition // nil unless the store is shared
 }
 
 // writerTask is a function that needs exclusive use of the writer's connection.
@@ -117,7 +117,7 @@ func Open(opts Options) (*Store, error) {
 		tasks: make(chan writerTask), background: service.NewGroup(),
 		waitMarks: map[int32]*watermark.Mark[int64]{}, stopped: make(chan struct{}),
 		queueLimit: opts.QueueBytes, linger: opts.Linger, slots: newConnectionSlots(),
-		acquired: map[int32]ownership{}, committedLock: make(chan struct{}, 1),
+		acquired: map[int32]acquisition{}, committedLock: make(chan struct{}, 1),
 		writeContext: context.Background(), abortWrites: func() {},
 	}
 	s.space = sync.NewCond(&s.mu)

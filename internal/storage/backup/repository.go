@@ -91,7 +91,7 @@ type Options struct {
 	Logger     *slog.Logger
 }
 
-// Repository manages a directory of backups. It is safe for concurrent use.
+// Repository manages the backups in a directory or bucket. It is safe for concurrent use.
 type Repository struct {
 	opts       Options
 	store      Store
@@ -224,7 +224,7 @@ func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
 	}
 	next.Parts = append(next.Parts, part)
 	if err := s.saveStatus(next); err != nil {
-		return 0, fmt.Errorf("cannot write to the backup directory: %w", err)
+		return 0, fmt.Errorf("cannot write to the backup location: %w", err)
 	}
 	s.backups[id] = next
 	s.background.Go(func() { s.run(next) })
@@ -339,7 +339,7 @@ func (s *Repository) List(part Part) []Info {
 			list = append(list, s.currentInfo(i))
 		}
 	}
-	slices.SortFunc(list, func(a, b Info) int { return int(min(1, max(-1, b.ID-a.ID))) })
+	slices.SortFunc(list, func(a, b Info) int { return cmp.Compare(b.ID, a.ID) })
 	return list
 }
 
