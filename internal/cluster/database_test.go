@@ -91,7 +91,8 @@ func TestDatabaseCallerAwaitsResultAcrossHandovers(t *testing.T) {
 	job := activateOne(t, front)
 	check(t, f.nodes[0].Close())
 	check(t, f.nodes[1].Close())
-	mustExecute(t, front, &engine.CompleteJob{Key: job.Key, LeaseToken: job.LeaseToken, Variables: []byte(`{"done":true}`)})
+	mustExecute(t, front,
+		&engine.CompleteJob{Key: job.Key, LeaseToken: job.LeaseToken, Variables: []byte(`{"done":true}`)})
 	caller.Wait()
 }
 

@@ -94,7 +94,8 @@ func (c *Cluster) join() (err error) {
 	})
 	m.heartbeat, m.follower, m.leaders, m.visibility = newHeartbeat(m), newFollower(m), newLeaderSet(m), newVisibility(m)
 	c.member, c.id = m, m.session.ClusterID
-	if c.store, err = projection.Open(projection.Options{Backend: m.session.ReadModel, Logger: c.opts.Logger}); err != nil {
+	c.store, err = projection.Open(projection.Options{Backend: m.session.ReadModel, Logger: c.opts.Logger})
+	if err != nil {
 		return &JoinError{err}
 	}
 	return nil

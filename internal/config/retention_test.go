@@ -8,7 +8,8 @@ import (
 
 func TestProcessRetention(t *testing.T) {
 	c, _, err := load(t, "tutti:\n  history:\n    process-retention: [Order-A=2d, contract=off]\n", nil, nil)
-	if want := (map[string]time.Duration{"Order-A": 48 * time.Hour, "contract": 0}); !maps.Equal(c.ProcessRetention, want) {
+	want := map[string]time.Duration{"Order-A": 48 * time.Hour, "contract": 0}
+	if !maps.Equal(c.ProcessRetention, want) {
 		t.Errorf("got %v, %v", c.ProcessRetention, err)
 	}
 	for _, invalid := range []string{"order", "=1d", "order=soon", "order=1d,order=2d"} {

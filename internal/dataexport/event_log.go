@@ -66,12 +66,15 @@ type chunk struct {
 
 // eachChunk calls visit for all matching instances, roughly in the order in which they started.
 func (l EventLog) eachChunk(ctx context.Context, api API, visit func(chunk) error) error {
-	for page, err := range pages[instance](ctx, api, "/process-instances/search", Query{l.Filter, ascending("startDate")}) {
+	q := Query{l.Filter, ascending("startDate")}
+	for page, err := range pages[instance](ctx, api, "/process-instances/search", q) {
 		if err != nil {
 			return err
 		}
 		for instances := range slices.Chunk(page, instancesPerChunk) {
-			slices.SortFunc(instances, func(a, b instance) int { return compareKeys(a.ProcessInstanceKey, b.ProcessInstanceKey) })
+			slices.SortFunc(instances, func(a, b instance) int {
+				return compareKeys(a.ProcessInstanceKey, b.ProcessInstanceKey)
+			})
 			c := chunk{instances: instances}
 			for _, i := range instances {
 				c.keys = append(c.keys, i.ProcessInstanceKey)

@@ -48,7 +48,9 @@ const unexpiredDocument = "name = $1 AND (expires_at IS NULL OR expires_at > $2)
 
 func (d *documents) Ping(ctx context.Context) error { return d.run.exec(ctx, "SELECT") }
 
-func (d *documents) Put(ctx context.Context, draft *document.Draft, meta document.Document) (*document.Document, error) {
+func (d *documents) Put(
+	ctx context.Context, draft *document.Draft, meta document.Document,
+) (*document.Document, error) {
 	defer draft.Drop()
 	if meta.ExpiresAt != 0 && meta.ExpiresAt <= d.now() {
 		return nil, document.ErrExpired

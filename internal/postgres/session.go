@@ -53,7 +53,8 @@ func (db *DB) Join(
 	if err != nil {
 		return nil, db.explain(err)
 	}
-	s := &session{db: db, guard: fmt.Sprintf("SELECT tutti.check_session(%d, %d)", cluster.Incarnation, cluster.Generation)}
+	guard := fmt.Sprintf("SELECT tutti.check_session(%d, %d)", cluster.Incarnation, cluster.Generation)
+	s := &session{db: db, guard: guard}
 	s.ctx, s.end = context.WithCancelCause(context.Background())
 	general := s.executor(db.general)
 	log := &logStore{urgent: s.executor(db.log), run: general, acknowledged: &db.acknowledged}

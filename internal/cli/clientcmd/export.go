@@ -24,7 +24,8 @@ for process mining tools such as pm4py, Disco and ProM.`,
 		flags: func(f *pflag.FlagSet) {
 			filters.declare(f)
 			f.StringVar(&format, "format", "csv", "csv or xes")
-			f.StringSliceVar(&log.Variables, "variable", nil, "`NAMES` of variables to include; default: none in CSV, all in XES")
+			f.StringSliceVar(&log.Variables, "variable", nil,
+				"`NAMES` of variables to include; default: none in CSV, all in XES")
 		},
 		run: func(ctx context.Context, s *session, args []string) error {
 			if format != "csv" && format != "xes" {

@@ -21,7 +21,9 @@ import (
 )
 
 // openDatabase returns the options of a node with a database, or nil for a single node. ctx cancels the first join.
-func (s *server) openDatabase(ctx context.Context, metrics prometheus.Registerer) (_ *tutti.DatabaseOptions, err error) {
+func (s *server) openDatabase(
+	ctx context.Context, metrics prometheus.Registerer,
+) (_ *tutti.DatabaseOptions, err error) {
 	if s.cfg.Database == "" {
 		return nil, nil
 	}

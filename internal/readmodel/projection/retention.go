@@ -36,7 +36,9 @@ func endedBefore(at int64) rootSelection {
 }
 
 // DeleteExpiredOf is DeleteExpired for the root instances of the processes that match.
-func (s *Store) DeleteExpiredOf(ctx context.Context, before int64, matches func(Process) bool) (removed int, err error) {
+func (s *Store) DeleteExpiredOf(
+	ctx context.Context, before int64, matches func(Process) bool,
+) (removed int, err error) {
 	if err := s.Refresh(ctx); err != nil {
 		return 0, err
 	}
