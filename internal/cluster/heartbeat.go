@@ -78,7 +78,7 @@ func (h *heartbeat) renew(ctx context.Context) (*database.Membership, error) {
 	m.updateRoutes(current)
 	h.latest.Store(&renewal{current, startedAt})
 	h.warnOnClockSkew(current.Time, time.Since(startedAt))
-	m.follower.observe(current.GlobalHead)
+	m.follower.observe(current.Leases[0].Head)
 	m.leaders.reconciliations.Trigger()
 	return current, nil
 }

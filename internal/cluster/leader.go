@@ -188,7 +188,7 @@ func (l *leader) serve(ctx context.Context, p *partition.Partition) {
 			result <- requests
 		case <-ticker.C:
 			if !wasClaimed { // the claiming node gets one more tick to ask for the handover
-				wasClaimed = l.m.membership().Leases[l.handle.number-1].Epoch > l.epoch
+				wasClaimed = l.isSuperseded()
 				continue
 			}
 		case <-p.Stopped():
@@ -196,6 +196,13 @@ func (l *leader) serve(ctx context.Context, p *partition.Partition) {
 		}
 		return
 	}
+}
+
+// isSuperseded reports whether another node has claimed the lease or written to the log. A node that was delayed after
+// an earlier claim does only the latter, and an idle leader would not notice.
+func (l *leader) isSuperseded() bool {
+	lease, opening := l.m.membership().Leases[l.handle.number-1], l.replica.Head()
+	return lease.Epoch > l.epoch || lease.Head > opening.Last && uint64(lease.HeadWriter) != opening.Writer
 }
 
 func (l *leader) stopExport() {

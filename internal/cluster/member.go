@@ -151,7 +151,7 @@ func (m *member) membership() *database.Membership { return m.heartbeat.latest.L
 func (m *member) refresh(ctx context.Context) error {
 	current, err := m.heartbeat.renewals.Do(ctx)
 	if err == nil {
-		err = m.follower.waitFor(ctx, current.GlobalHead)
+		err = m.follower.waitFor(ctx, current.Leases[0].Head)
 	}
 	if err == nil {
 		_, err = m.leaders.reconciliations.Do(ctx)

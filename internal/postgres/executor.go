@@ -96,6 +96,9 @@ func (s *session) explain(err error) error {
 		return s.db.explain(err)
 	}
 	err = fmt.Errorf("%w: %s", journal.ErrSessionEnded, failure.Message)
+	if s.ctx.Err() == nil {
+		s.db.resetPools()
+	}
 	s.end(err)
 	return err
 }

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"maps"
 	"sync"
 	"sync/atomic"
 
@@ -28,26 +29,32 @@ func (a *acknowledgedRows) add(row journal.Row) {
 	a.ranges[row.Partition] = row.RowID
 }
 
-// reset forgets the ranges and returns them, unless they belong to data that was purged or restored since.
-func (a *acknowledgedRows) reset(generation int64) (ranges map[int32]journal.RowID) {
+// unverified returns a copy of the ranges, after dropping them if the data was purged or restored since.
+func (a *acknowledgedRows) unverified(generation int64) map[int32]journal.RowID {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if generation == a.generation {
-		ranges = a.ranges
+	if generation != a.generation {
+		a.generation, a.ranges = generation, map[int32]journal.RowID{}
 	}
-	a.generation, a.ranges = generation, map[int32]journal.RowID{}
-	return ranges
+	return maps.Clone(a.ranges)
+}
+
+func (a *acknowledgedRows) remove(partition int32) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	delete(a.ranges, partition)
 }
 
 // reportLostBatches logs and counts the batches of the previous session that the database no longer has.
 func (db *DB) reportLostBatches(ctx context.Context, tx pgx.Tx, generation int64) error {
-	for partition, written := range db.acknowledged.reset(generation) {
+	for partition, written := range db.acknowledged.unverified(generation) {
 		var kept int64 // trimmed rows count as kept
 		err := tx.QueryRow(ctx, `SELECT greatest($2::bigint - 1, min(first) - 1, max(last) FILTER (WHERE writer = $3))
 			FROM tutti.log WHERE partition = $1`, partition, written.First, int64(written.Writer)).Scan(&kept)
 		if err != nil {
 			return err
 		}
+		db.acknowledged.remove(partition) // only now, because a failed join is repeated
 		if kept < written.Last {
 			db.acknowledged.lostBatches.Add(written.Last - kept)
 			db.opts.Logger.Error("The database has lost acknowledged commands in a failover or point-in-time recovery.",

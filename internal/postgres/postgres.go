@@ -90,6 +90,9 @@ func parseURL(url string) (*pgxpool.Config, error) {
 	if server.ConnectTimeout == 0 {
 		server.ConnectTimeout = 5 * time.Second
 	}
+	if config.PingTimeout == 0 { // a firewall may drop an idle connection silently
+		config.PingTimeout = server.ConnectTimeout
+	}
 	if server.RuntimeParams["application_name"] == "" {
 		server.RuntimeParams["application_name"] = "tutti"
 	}
@@ -101,6 +104,13 @@ func (db *DB) String() string { return db.name }
 
 func (db *DB) pools() []*pgxpool.Pool {
 	return []*pgxpool.Pool{db.lease, db.log, db.general, db.search}
+}
+
+// resetPools discards all connections. Those to a server that has vanished would each cost a caller its time limit.
+func (db *DB) resetPools() {
+	for _, pool := range db.pools() {
+		pool.Reset()
+	}
 }
 
 // closeTimeout limits the wait for connections to an unresponsive server.
@@ -120,6 +130,14 @@ func (db *DB) Close() {
 	<-ctx.Done()
 }
 
+// terminateStalled ends Tutti's own backends that hold write locks while their client has been silent for $1. No
+// timeout of the server ends a transaction whose client vanished between two protocol messages. It is not a function
+// of the schema, because the stalled transaction may be the one that creates the schema.
+const terminateStalled = `SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+	WHERE datname = current_database() AND usename = session_user
+		AND application_name = current_setting('application_name') AND backend_xid IS NOT NULL
+		AND wait_event IN ('ClientRead', 'ClientWrite') AND state_change < clock_timestamp() - $1::interval`
+
 // startWatchdog periodically ends the transactions of nodes that have been silent for a lease, because their locks
 // would block a takeover.
 func (db *DB) startWatchdog(lease time.Duration) {
@@ -128,7 +146,7 @@ func (db *DB) startWatchdog(lease time.Duration) {
 		defer cancel()
 		var count int64
 		// The renewal reports a database that is unavailable.
-		if db.lease.QueryRow(ctx, "SELECT tutti.terminate_stalled($1)", lease).Scan(&count) == nil && count > 0 {
+		if db.lease.QueryRow(ctx, terminateStalled, lease).Scan(&count) == nil && count > 0 {
 			db.opts.Logger.Warn("Terminated database connections of an unresponsive node.", "connections", count)
 		}
 	})
@@ -140,9 +158,7 @@ func (db *DB) explain(err error) error {
 		return err
 	}
 	if codeOf(err) == codeReadOnly { // new connections may reach the new primary
-		for _, pool := range db.pools() {
-			pool.Reset()
-		}
+		db.resetPools()
 	}
 	return fmt.Errorf("the database %s %s: %w", db.name, diagnose(err), err)
 }

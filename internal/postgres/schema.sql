@@ -139,6 +139,9 @@ $$;
 -- Extends a node's registration and returns the membership.
 CREATE OR REPLACE FUNCTION tutti.renew(self bigint, duration interval, is_draining boolean, remove_expired boolean)
 RETURNS json LANGUAGE plpgsql SET jit = off AS $$
+DECLARE
+    -- A call that a stall of the database has delayed must not count the stall against the other nodes.
+    due_at timestamptz := (SELECT expires_at - duration / 2 FROM tutti.node WHERE id = self);
 BEGIN
     UPDATE tutti.node SET expires_at = clock_timestamp() + duration, draining = is_draining WHERE id = self;
     IF NOT FOUND THEN
@@ -147,7 +150,7 @@ BEGIN
     END IF;
     IF remove_expired THEN
         DELETE FROM tutti.node WHERE id IN (
-            SELECT id FROM tutti.node WHERE expires_at < clock_timestamp() FOR UPDATE SKIP LOCKED);
+            SELECT id FROM tutti.node WHERE expires_at < least(clock_timestamp(), due_at) FOR UPDATE SKIP LOCKED);
         IF FOUND THEN
             UPDATE tutti.lease SET pinned_node = 0 WHERE pinned_node <> 0;
         END IF;
@@ -155,24 +158,12 @@ BEGIN
     RETURN json_build_object(
         'time', to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'),
         'control', (SELECT control FROM tutti.cluster),
-        'globalHead', (SELECT last FROM tutti.heads() WHERE partition = 1),
         'nodes', (SELECT json_agg(n ORDER BY number) FROM (
             SELECT id, number, host, address, api, version, draining AS "isDraining" FROM tutti.node) n),
         'leases', (SELECT json_agg(l ORDER BY partition) FROM (
-            SELECT partition, coalesce(n.id, 0) AS node, epoch, pinned_node AS "pinnedNode"
-            FROM tutti.lease LEFT JOIN tutti.node n ON n.id = lease.node) l));
-END
-$$;
-
--- Terminates Tutti's own backends that hold write locks while their client is silent, and returns their number. No
--- timeout of the server ends a transaction whose client vanished between two protocol messages.
-CREATE OR REPLACE FUNCTION tutti.terminate_stalled(silence interval) RETURNS bigint LANGUAGE plpgsql AS $$
-BEGIN
-    RETURN count(pg_terminate_backend(a.pid)) FROM pg_stat_activity a
-    WHERE a.datname = current_database() AND a.usename = session_user
-        AND a.application_name = current_setting('application_name')
-        AND a.backend_xid IS NOT NULL AND a.wait_event IN ('ClientRead', 'ClientWrite')
-        AND a.state_change < clock_timestamp() - silence;
+            SELECT partition, coalesce(n.id, 0) AS node, epoch, pinned_node AS "pinnedNode",
+                last AS head, writer AS "headWriter"
+            FROM tutti.lease LEFT JOIN tutti.heads() USING (partition) LEFT JOIN tutti.node n ON n.id = lease.node) l));
 END
 $$;
 

@@ -59,15 +59,16 @@ type Lease struct {
 	Node       int64 // 0 if the lease is free
 	Epoch      int64 // number of claims so far
 	PinnedNode int64 // leader that an operator chose, or 0
+	Head       int64 // last position of the partition's log
+	HeadWriter int64 // journal.RowID.Writer at that position
 }
 
 // Membership is the state of the cluster at one renewal.
 type Membership struct {
-	Nodes      []Node  // ordered by number
-	Leases     []Lease // one per partition, in order
-	Control    datadir.Control
-	GlobalHead int64     // last position of partition 1
-	Time       time.Time // by the database's clock
+	Nodes   []Node  // ordered by number
+	Leases  []Lease // one per partition, in order
+	Control datadir.Control
+	Time    time.Time // by the database's clock
 }
 
 // Node returns the member with the given id, or nil.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
@@ -147,6 +148,8 @@ func searchProblem(err error) error {
 		return contract.NewViolation("page", "must use a cursor from an earlier page with the same sort: %v", err)
 	case errors.Is(err, search.ErrTooSlow), errors.Is(err, context.DeadlineExceeded):
 		return problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded, "%v", err)
+	case errors.Is(err, projection.ErrUnavailable):
+		return problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "%v; retry later", err)
 	}
 	return err
 }

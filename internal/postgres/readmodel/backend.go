@@ -4,13 +4,11 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
-	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
@@ -37,7 +35,7 @@ const (
 	readerLock = "1953854581"
 )
 
-// lockTimeout is how long a writer waits for a lock before it looks for a stalled holder.
+// lockTimeout is how long a writer waits for a lock before it retries. Package postgres ends stalled holders.
 const lockTimeout = "2s"
 
 // setupStatement returns the statement that takes a transaction's advisory lock and applies its settings.
@@ -66,9 +64,7 @@ type backend Options
 func (b backend) Connect() projection.Connections {
 	guard := cmp.Or(b.Guard, "SELECT")
 	return projection.Connections{
-		Writer: &writer{
-			pool: b.Writer, db: openDB(b.Writer, guard, writerSetup), upserts: map[*projection.TableSchema]string{},
-		},
+		Writer:   &writer{db: openDB(b.Writer, guard, writerSetup), upserts: map[*projection.TableSchema]string{}},
 		Readers:  openDB(b.Readers, readerSetup),
 		Metadata: openDB(b.Writer, guard, readerSetup),
 	}
@@ -76,7 +72,6 @@ func (b backend) Connect() projection.Connections {
 
 // writer implements projection.Conn.
 type writer struct {
-	pool    *pgxpool.Pool
 	db      *sql.DB
 	upserts map[*projection.TableSchema]string
 	tx      *sql.Tx
@@ -139,21 +134,9 @@ func (w *writer) Query(ctx context.Context, query string, args []any, visit proj
 
 func (w *writer) Commit() error { return w.tx.Commit() }
 
-// terminateStalledWriters ends the write transactions whose node has stopped communicating. No timeout of the server
-// applies if that happens in the middle of a pipeline.
-const terminateStalledWriters = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-	WHERE datname = current_database() AND wait_event_type = 'Client'
-	AND state_change < clock_timestamp() - interval '` + lockTimeout + `'
-	AND pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND mode = 'ShareLock'
-		AND classid = 0 AND objid = ` + writerLock + ")"
-
-func (w *writer) Rollback(ctx context.Context, cause error) {
+func (w *writer) Rollback(context.Context) {
 	if w.tx != nil {
 		_ = w.tx.Rollback() // fails if the transaction has already ended
-	}
-	const lockNotAvailable = "55P03"
-	if failure, ok := errors.AsType[*pgconn.PgError](cause); ok && failure.Code == lockNotAvailable {
-		_, _ = w.pool.Exec(ctx, terminateStalledWriters) // repeated after the next timeout
 	}
 }
 

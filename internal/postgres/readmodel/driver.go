@@ -12,6 +12,8 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
 // rollbackTimeout bounds a rollback, after which the connection is closed instead.
@@ -130,10 +132,19 @@ func (s *session) send(ctx context.Context) (*pgconn.MultiResultReader, error) {
 
 // endStatement records and returns the outcome of a query.
 func (s *session) endStatement(err error) error {
+	err = s.markUnavailable(err)
 	if s.err = err; s.txContext == nil {
 		s.release()
 	}
 	return err
+}
+
+// markUnavailable adds projection.ErrUnavailable to an error that has left the session without a connection.
+func (s *session) markUnavailable(err error) error {
+	if err == nil || errors.Is(err, projection.ErrUnavailable) || s.conn != nil && !s.conn.Conn().IsClosed() {
+		return err
+	}
+	return fmt.Errorf("%w: %w", projection.ErrUnavailable, err)
 }
 
 func (s *session) Commit() error {
@@ -199,7 +210,7 @@ func (r *rows) Columns() []string {
 func (r *rows) Next(dest []driver.Value) (err error) {
 	if !r.result.NextRow() {
 		_, err := r.result.Close()
-		return cmp.Or(err, io.EOF)
+		return cmp.Or(r.session.markUnavailable(err), io.EOF)
 	}
 	for i, data := range r.result.Values() {
 		if dest[i], err = decodeValue(r.result.FieldDescriptions()[i].DataTypeOID, data); err != nil {

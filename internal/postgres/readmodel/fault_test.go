@@ -106,19 +106,6 @@ func stallInCommit(t *testing.T, url string) (node, net.Conn) {
 	return n, <-stalled
 }
 
-func TestStalledWriterIsTerminated(t *testing.T) {
-	url := readmodeltest.URL(t)
-	stalled, _ := stallInCommit(t, url)
-	connect(t, url, 3).write(3, 1, instance(instanceKey(3, 1), definition(2), "ACTIVE")...)
-	stalled.write(2, 2)
-	stalled.expectUsage(2)
-	for key, want := range map[int64]string{instanceKey(2, 1): "t1", instanceKey(3, 1): "t2"} {
-		if found, err := stalled.view.ProcessInstance(t.Context(), key); err != nil || found.TenantID != want {
-			t.Errorf("%+v, %v; want the tenant %s", found, err, want)
-		}
-	}
-}
-
 func TestCloseInterruptsAStalledWrite(t *testing.T) {
 	n, conn := stallInCommit(t, readmodeltest.URL(t))
 	defer conn.Close()

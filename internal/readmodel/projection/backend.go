@@ -3,6 +3,7 @@ package projection
 import (
 	"context"
 	"database/sql"
+	"errors"
 )
 
 // Backend is a database that the stores of several nodes share. It accepts the SQL described in package sqlite. In
@@ -35,8 +36,8 @@ type Conn interface {
 	Query(ctx context.Context, query string, args []any, visit RowVisitor) error
 	// Commit can return an error even though the transaction was committed.
 	Commit() error
-	// Rollback ends a transaction that failed with cause.
-	Rollback(ctx context.Context, cause error)
+	// Rollback ends a transaction that has failed.
+	Rollback(ctx context.Context)
 	Close() error
 }
 
@@ -97,3 +98,6 @@ func readPositions(ctx context.Context, db querier) (Positions, error) {
 	})
 	return positions, err
 }
+
+// ErrUnavailable is wrapped by the errors of a Backend that has lost its database or cannot connect to it.
+var ErrUnavailable = errors.New("the database is unavailable")

@@ -119,7 +119,7 @@ func (c *sqliteConn) Query(ctx context.Context, query string, args []any, visit 
 
 func (c *sqliteConn) Commit() error { return c.Exec(context.Background(), "COMMIT") }
 
-func (c *sqliteConn) Rollback(ctx context.Context, _ error) {
+func (c *sqliteConn) Rollback(ctx context.Context) {
 	_, _ = c.conn.ExecContext(ctx, "ROLLBACK") // fails if SQLite has already rolled back
 }
 

@@ -93,7 +93,7 @@ func (w *writer) transaction(ctx context.Context, move CursorMove, do func(conte
 		maps.Copy(w.cursors, move.To)
 		return nil
 	}
-	w.db.Rollback(ctx, err)
+	w.db.Rollback(ctx)
 	w.clearCaches()
 	switch {
 	case w.interner.dirty && w.isShared:
