@@ -5,6 +5,8 @@ package crash
 import (
 	"fmt"
 	"maps"
+	"math"
+	"math/rand/v2"
 	"net/http"
 	"slices"
 	"sync"
@@ -61,27 +63,18 @@ func registerPath(at int) string { return fmt.Sprintf("/v2/cluster-variables/glo
 func (h *history) createRegisters(t *testing.T, s *server, round int) {
 	t.Helper()
 	for at := range registersPerRound {
-		status, result, err := s.call(http.MethodPost, "/v2/cluster-variables/global", map[string]any{
-			"name":  fmt.Sprintf("register%d", round*registersPerRound+at),
-			"value": 0,
-		})
-		if err != nil || status != http.StatusOK {
-			t.Fatalf("make a register: %v, status %d, %v", err, status, result)
-		}
+		register := map[string]any{"name": fmt.Sprintf("register%d", round*registersPerRound+at), "value": 0}
+		s.mustCall(t, http.MethodPost, "/v2/cluster-variables/global", register, http.StatusOK, http.StatusConflict)
 	}
 }
 
 // runClient reads and writes registers until the load stops. Every written value is unique.
-func (h *history) runClient(w *workload, client int) {
-	for n := 1; ; n++ {
-		select {
-		case <-w.stop:
-			return
-		case <-time.After(*pause):
-		}
-		at := registerOp{register: w.round*registersPerRound + n%registersPerRound}
-		if n%2 == 0 {
-			at.write = client*1_000_000 + w.round*10_000 + n
+func (h *history) runClient(w *workload, round, client int) {
+	for w.ctx.Err() == nil {
+		<-time.After(w.pause)
+		at := registerOp{register: round*registersPerRound + rand.IntN(registersPerRound)}
+		if rand.IntN(2) == 0 {
+			at.write = int(lastID.Add(1))
 		}
 		call := time.Since(h.began).Nanoseconds()
 		output, known, counts := h.execute(w.s, at)
@@ -90,7 +83,7 @@ func (h *history) runClient(w *workload, client int) {
 			continue
 		}
 		if !known { // it may take effect at any time from now on
-			back = int64(24 * time.Hour)
+			back = math.MaxInt64
 		}
 		h.mu.Lock()
 		h.calls = append(h.calls, porcupine.Operation{ClientId: client, Input: at, Call: call, Output: output, Return: back})
@@ -114,7 +107,7 @@ func (h *history) execute(s *server, at registerOp) (value int, known, counts bo
 			value = int(number)
 		}
 		return value, true, true
-	case at.write == 0, err == nil && status == http.StatusServiceUnavailable:
+	case at.write == 0, classify(status, err) == refused:
 		return 0, false, false
 	}
 	return 0, false, true
@@ -124,11 +117,19 @@ func (h *history) checkLinearizable(t *testing.T) {
 	t.Helper()
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	// A write without a response whose value no read has returned can be ordered last. Omitting it shortens the search.
+	wasRead := map[any]bool{}
+	for _, call := range h.calls {
+		wasRead[call.Output] = true
+	}
+	h.calls = slices.DeleteFunc(h.calls, func(call porcupine.Operation) bool {
+		return call.Return == math.MaxInt64 && !wasRead[call.Input.(registerOp).write]
+	})
 	switch result := porcupine.CheckOperationsTimeout(registerModel, h.calls, time.Minute); result {
 	case porcupine.Ok:
 		t.Logf("%d reads and writes of registers are linearizable", len(h.calls))
 	case porcupine.Unknown:
-		t.Logf("%d reads and writes of registers are too many to find their order in a minute", len(h.calls))
+		t.Errorf("%d reads and writes of registers are too many to find their order in a minute", len(h.calls))
 	default:
 		t.Errorf("%d reads and writes are not linearizable", len(h.calls))
 	}

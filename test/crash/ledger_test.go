@@ -3,17 +3,40 @@
 package crash
 
 import (
+	"errors"
 	"fmt"
+	"net/http"
 	"sync"
+	"syscall"
 )
 
 // A ledger records the effects that the server has acknowledged.
 type ledger struct {
-	mu        sync.Mutex
-	instances map[string]*ledgerEntry // by process instance key
-	uncertain map[string]int          // number of requests without a response, by process
-	messages  map[string]bool         // ids of buffered messages
-	deployed  map[string]bool         // process ids
+	mu           sync.Mutex
+	instances    map[string]*ledgerEntry // by process instance key
+	creations    map[string]response     // by order
+	publications map[string]response     // by order, which is also the message id
+	messages     map[string]bool         // ids of buffered messages that are not verified yet
+	deployed     map[string]bool         // process ids
+}
+
+// response is what a client knows about the effect of its command.
+type response int
+
+const (
+	unknown response = iota // no response, or 504
+	acknowledged
+	refused // 503, or no connection
+)
+
+func classify(status int, err error) response {
+	switch {
+	case status == http.StatusServiceUnavailable, errors.Is(err, syscall.ECONNREFUSED):
+		return refused
+	case status == http.StatusOK, status == http.StatusNoContent:
+		return acknowledged
+	}
+	return unknown
 }
 
 // ledgerEntry is the acknowledged state of one process instance.
@@ -22,35 +45,42 @@ type ledgerEntry struct {
 	order        string // correlation key and business value of the instance
 	outcome      string // "", completed or terminated
 	mayHaveEnded bool   // a command that ends it got no response
-	verified     bool   // its end was verified after a crash
 }
 
 func newLedger() *ledger {
 	return &ledger{
-		instances: map[string]*ledgerEntry{},
-		uncertain: map[string]int{},
-		messages:  map[string]bool{},
-		deployed:  map[string]bool{},
+		instances:    map[string]*ledgerEntry{},
+		creations:    map[string]response{},
+		publications: map[string]response{},
+		messages:     map[string]bool{},
+		deployed:     map[string]bool{},
 	}
 }
 
-func (l *ledger) recordCreation(key, process, order string) {
+// entry returns the entry of an instance, adding it if it is unknown. The caller holds mu.
+func (l *ledger) entry(key, process string) *ledgerEntry {
+	if l.instances[key] == nil {
+		l.instances[key] = &ledgerEntry{process: process}
+	}
+	return l.instances[key]
+}
+
+func (l *ledger) recordCreation(key, process, order string) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.instances[key] == nil {
-		l.instances[key] = &ledgerEntry{process: process, order: order}
+	e := l.entry(key, process)
+	if e.order != "" {
+		return fmt.Errorf("the key %s was issued for both %s and %s", key, e.order, order)
 	}
+	e.order = order
+	return nil
 }
 
 // recordEnd records an acknowledged completion or termination, adding the instance if it is unknown.
 func (l *ledger) recordEnd(key, process, how string) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	e := l.instances[key]
-	if e == nil {
-		e = &ledgerEntry{process: process}
-		l.instances[key] = e
-	}
+	e := l.entry(key, process)
 	if e.outcome != "" && e.outcome != how { // a cancellation overtook the completion of the last task
 		e.outcome = "terminated"
 		return nil
@@ -66,18 +96,13 @@ func (l *ledger) recordEnd(key, process, how string) error {
 func (l *ledger) recordPossibleEnd(key, process string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	e := l.instances[key]
-	if e == nil {
-		e = &ledgerEntry{process: process}
-		l.instances[key] = e
-	}
-	e.mayHaveEnded = true
+	l.entry(key, process).mayHaveEnded = true
 }
 
-func (l *ledger) recordNoResponse(kind string) {
+func (l *ledger) recordResponse(responses map[string]response, order string, r response) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.uncertain[kind]++
+	responses[order] = r
 }
 
 func (l *ledger) addTo(set map[string]bool, name string) {

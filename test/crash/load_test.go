@@ -3,6 +3,7 @@
 package crash
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
@@ -46,37 +47,68 @@ var models = map[string]string{
 
 // workload is the client activity of one round.
 type workload struct {
-	s      *server
-	l      *ledger
-	errs   chan error
-	orders *atomic.Int64
-	round  int
-	stop   chan struct{}
+	s       *server
+	l       *ledger
+	errs    chan error
+	ctx     context.Context
+	stop    context.CancelFunc
+	clients sync.WaitGroup
+	created atomic.Int64  // number of acknowledged creations
+	pause   time.Duration // between the actions of a client
 
 	ignoreConnectionErrors bool // continue after a connection error, because other nodes may respond
 }
 
-func (w *workload) startClients(clients *sync.WaitGroup, random *rand.Rand) {
-	for range 4 {
-		w.run(clients, random.Uint64(), createInstance)
-	}
-	for range 2 {
-		w.run(clients, random.Uint64(), completeJobs)
-	}
-	w.run(clients, random.Uint64(), completeUserTasks)
+// lastID makes orders and process ids unique.
+var lastID atomic.Int64
+
+func newWorkload(t *testing.T, s *server, l *ledger) *workload {
+	w := &workload{s: s, l: l, errs: make(chan error, 1)}
+	w.ctx, w.stop = context.WithCancel(t.Context())
+	return w
 }
 
-func (w *workload) run(wg *sync.WaitGroup, seed uint64, each func(*workload, *rand.Rand) bool) {
-	wg.Go(func() {
+func (w *workload) startClients(random *rand.Rand) {
+	for range 4 {
+		w.run(random.Uint64(), createInstance)
+	}
+	for range 2 {
+		w.run(random.Uint64(), completeJobs)
+	}
+	w.run(random.Uint64(), completeUserTasks)
+}
+
+func (w *workload) run(seed uint64, each func(*workload, *rand.Rand) bool) {
+	w.clients.Go(func() {
 		random := rand.New(rand.NewPCG(seed, 1))
-		for each(w, random) || w.ignoreConnectionErrors {
-			select {
-			case <-w.stop:
-				return
-			case <-time.After(*pause):
-			}
+		for w.ctx.Err() == nil && (each(w, random) || w.ignoreConnectionErrors) {
+			<-time.After(w.pause)
 		}
 	})
+}
+
+// awaitProgress waits until some more creations are acknowledged.
+func (w *workload) awaitProgress(t *testing.T) {
+	t.Helper()
+	goal := w.created.Load() + 12
+	retry(t, func() error {
+		if missing := goal - w.created.Load(); missing > 0 {
+			return fmt.Errorf("%d more creations must succeed", missing)
+		}
+		return nil
+	})
+}
+
+// finish stops the clients and returns the first wrong response.
+func (w *workload) finish() error {
+	w.stop()
+	w.clients.Wait()
+	select {
+	case err := <-w.errs:
+		return err
+	default:
+		return nil
+	}
 }
 
 func (w *workload) fail(format string, args ...any) bool {
@@ -97,18 +129,21 @@ func isTransient(status int) bool {
 func createInstance(w *workload, random *rand.Rand) bool {
 	kinds := []string{"job", "task", "message", "timer", "straight"}
 	kind := kinds[random.IntN(len(kinds))]
-	order := fmt.Sprintf("order-%d", w.orders.Add(1))
+	order := fmt.Sprintf("order-%d", lastID.Add(1))
 	status, result, err := w.s.call(http.MethodPost, "/v2/process-instances",
 		map[string]any{"processDefinitionId": kind, "variables": map[string]any{"order": order}})
+	w.l.recordResponse(w.l.creations, order, classify(status, err))
 	switch {
 	case err != nil || isTransient(status):
-		w.l.recordNoResponse(kind)
 		return err == nil
 	case status != http.StatusOK:
 		return w.fail("create %s: status %d, %v", kind, status, result)
 	}
 	key := result["processInstanceKey"].(string)
-	w.l.recordCreation(key, kind, order)
+	if err := w.l.recordCreation(key, kind, order); err != nil {
+		return w.fail("%v", err)
+	}
+	w.created.Add(1)
 	if kind == "straight" {
 		if err := w.l.recordEnd(key, kind, "completed"); err != nil {
 			return w.fail("%v", err)
@@ -120,7 +155,7 @@ func createInstance(w *workload, random *rand.Rand) bool {
 	case kind != "straight" && kind != "timer" && random.IntN(20) == 0:
 		return w.endInstance(http.MethodPost, "/v2/process-instances/"+key+"/cancellation", nil, key, kind, "terminated")
 	case random.IntN(200) == 0:
-		return w.deploy(random)
+		return w.deploy()
 	}
 	return true
 }
@@ -130,7 +165,9 @@ func (w *workload) endInstance(method, path string, body any, key, process, how 
 	status, result, err := w.s.call(method, path, body)
 	switch {
 	case err != nil || isTransient(status):
-		w.l.recordPossibleEnd(key, process)
+		if classify(status, err) == unknown {
+			w.l.recordPossibleEnd(key, process)
+		}
 		return err == nil
 	// another client, or an unanswered command, was first
 	case status == http.StatusNotFound || status == http.StatusConflict:
@@ -144,15 +181,16 @@ func (w *workload) endInstance(method, path string, body any, key, process, how 
 	return true
 }
 
-// publish publishes the message of an order. It is buffered for an hour, so its id can be checked later.
+const publicationPath = "/v2/messages/publication"
+
+// messageFor returns the message of an order. It is buffered for a day, so its id can be checked later.
+func messageFor(order string) map[string]any {
+	return map[string]any{"name": "paid", "correlationKey": order, "messageId": order, "timeToLive": 86_400_000}
+}
+
 func (w *workload) publish(order string) bool {
-	status, result, err := w.s.call(http.MethodPost, "/v2/messages/publication", map[string]any{
-		"name":           "paid",
-		"correlationKey": order,
-		"messageId":      order,
-		"timeToLive":     3_600_000,
-		"variables":      map[string]any{"paid": true},
-	})
+	status, result, err := w.s.call(http.MethodPost, publicationPath, messageFor(order))
+	w.l.recordResponse(w.l.publications, order, classify(status, err))
 	switch {
 	case err != nil || isTransient(status):
 		return err == nil
@@ -163,8 +201,8 @@ func (w *workload) publish(order string) bool {
 	return true
 }
 
-func (w *workload) deploy(random *rand.Rand) bool {
-	id := fmt.Sprintf("extra-%d-%d", w.round, random.IntN(1_000_000))
+func (w *workload) deploy() bool {
+	id := fmt.Sprintf("extra-%d", lastID.Add(1))
 	status, result, err := w.s.deploy(id+".bpmn", strings.ReplaceAll(models["straight"], `id="straight"`, `id="`+id+`"`))
 	switch {
 	case err != nil || isTransient(status):
@@ -225,8 +263,12 @@ func completeUserTasks(w *workload, random *rand.Rand) bool {
 func deployAll(t *testing.T, s *server) {
 	t.Helper()
 	for name, content := range models {
-		if status, result, err := s.deploy(name+".bpmn", content); err != nil || status != http.StatusOK {
-			t.Fatalf("deploy %s: %v, status %d, %v\n%s", name, err, status, result, s.log.String())
-		}
+		retry(t, func() error {
+			status, result, err := s.deploy(name+".bpmn", content)
+			if err == nil && status != http.StatusOK {
+				return fmt.Errorf("deploy %s: status %d, %v", name, status, result)
+			}
+			return err
+		})
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/postgres/pgtest"
 	"github.com/tutti-io/tutti/test/crash/faultnet"
 )
 
@@ -92,9 +93,9 @@ var networkFaults = []fault{
 	}},
 }
 
-// holdFault keeps the current fault in place for a random number of milliseconds.
+// holdFault keeps the current fault in place for a random number of milliseconds, scaled by -crash.hold.
 func holdFault(random *rand.Rand, least, most int) {
-	<-time.After(time.Duration(least+random.IntN(most-least)) * time.Millisecond)
+	<-time.After(time.Duration(*hold*float64(least+random.IntN(most-least))) * time.Millisecond)
 }
 
 // setLinks sets the faults between all pairs of nodes.
@@ -108,4 +109,9 @@ func (f *testCluster) setLinks(link func(from, to int) faultnet.Link) {
 	}
 }
 
-func TestClusterNetworkFaults(t *testing.T) { runFaultCampaign(t, networkFaults) }
+func TestClusterNetworkFaults(t *testing.T) {
+	setUp(t)
+	f := newTestCluster(t, pgtest.URL(t), 3)
+	f.proxyPeers(t)
+	startCampaign(t, f).run(networkFaults)
+}

@@ -4,9 +4,9 @@ package crash
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"mime/multipart"
@@ -15,25 +15,88 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
 )
 
-// buildServer returns the path of the server binary, building it unless -crash.binary is set.
-func buildServer(t *testing.T) string {
-	t.Helper()
-	if *serverBinary != "" {
-		return *serverBinary
+var buildDir string
+
+func TestMain(m *testing.M) {
+	flag.Parse()
+	if *seed == 0 {
+		*seed = uint64(time.Now().UnixNano())
 	}
-	out := filepath.Join(t.TempDir(), "tutti")
-	cmd := exec.Command("go", "build", "-o", out, "github.com/tutti-io/tutti/cmd/tutti")
+	m.Run()
+	_ = os.RemoveAll(buildDir)
+}
+
+var buildOnce = sync.OnceValue(func() (err error) {
+	if *serverBinary != "" {
+		return nil
+	}
+	if buildDir, err = os.MkdirTemp("", "tutti-crash-"); err != nil {
+		return err
+	}
+	*serverBinary = filepath.Join(buildDir, "tutti")
+	cmd := exec.Command("go", "build", "-o", *serverBinary, "github.com/tutti-io/tutti/cmd/tutti")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if text, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("build the server: %v\n%s", err, text)
+		return fmt.Errorf("build the server: %w\n%s", err, text)
 	}
-	return out
+	return nil
+})
+
+// setUp starts a test of this package. It builds the server unless -crash.binary is set.
+func setUp(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("starts and kills real servers")
+	}
+	t.Parallel()
+	t.Logf("seed %d", *seed)
+	check(t, buildOnce())
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// retry calls attempt until it succeeds, and fails the test if that takes minutes.
+func retry(t *testing.T, attempt func() error) {
+	t.Helper()
+	deadline := time.Now().Add(3 * time.Minute)
+	for err := attempt(); err != nil; err = attempt() {
+		if time.Now().After(deadline) {
+			t.Fatalf("timed out: %v", err)
+		}
+		<-time.After(20 * time.Millisecond)
+	}
+}
+
+// processLog collects the output of a process. It is safe for concurrent use.
+type processLog struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+func (l *processLog) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(p)
+}
+
+func (l *processLog) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.String()
 }
 
 // server is a server process and a client for it.
@@ -41,7 +104,7 @@ type server struct {
 	cmd  *exec.Cmd
 	url  string
 	http *http.Client
-	log  bytes.Buffer
+	log  processLog
 
 	choose func() string // the address for each request; nil: always url
 }
@@ -53,57 +116,56 @@ func newServer(address string) *server {
 	}
 }
 
-func freePort(t *testing.T) string {
+var portsTried atomic.Int64
+
+// freeAddress returns an address outside the ranges from which the kernel and other packages' tests choose ports.
+func freeAddress(t *testing.T) (address string) {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
+	retry(t, func() error {
+		address = fmt.Sprint("127.0.0.1:", 27000+(int64(os.Getpid())*211+portsTried.Add(1))%5000)
+		// A listener as the probe could be inherited for a moment by a process that a parallel test is starting.
+		conn, err := net.Dial("tcp", address)
+		if err != nil {
+			return nil
+		}
+		return errors.Join(errors.New("no port is free"), conn.Close())
+	})
+	return address
 }
 
-// start runs the binary on a data directory and waits until it is ready.
-func start(t *testing.T, binary, data string, partitions int) *server {
+// start runs a single node on a data directory and waits until it is ready.
+func start(t *testing.T, data string, partitions int) *server {
 	t.Helper()
-	address := freePort(t)
-	s := newServer(address)
-	s.cmd = exec.Command(binary, "serve", "--data", data, "--listen", address, "--management", "off", "--partitions",
-		fmt.Sprint(partitions))
-	s.startProcess(t)
-	s.waitUntilReady(t, 30*time.Second)
+	s := startProcess(t, freeAddress(t), "--data", data, "--management", "off", "--partitions", fmt.Sprint(partitions))
+	s.waitUntilReady(t)
 	return s
 }
 
-func (s *server) startProcess(t *testing.T) {
+// startProcess starts a server that runs at most until the test ends.
+func startProcess(t *testing.T, address string, args ...string) *server {
 	t.Helper()
+	s := newServer(address)
+	s.cmd = exec.Command(*serverBinary, append([]string{"serve", "--listen", address, "--grpc", "off"}, args...)...)
+	if slices.Contains(args, "--database") {
+		s.cmd.Env = append(s.cmd.Environ(), "TUTTI_CLUSTER_SNAPSHOT_BYTES=20000")
+	}
 	s.cmd.Stdout, s.cmd.Stderr = &s.log, &s.log
-	if err := s.cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	check(t, s.cmd.Start())
+	t.Cleanup(func() {
+		wasRunning := s.cmd.Process.Kill() == nil
+		_ = s.cmd.Wait()
+		if strings.Contains(s.log.String(), password) {
+			t.Errorf("the log contains the password:\n%s", &s.log)
+		} else if wasRunning && t.Failed() {
+			t.Logf("log of %s:\n%s", address, &s.log)
+		}
+	})
+	return s
 }
 
-func (s *server) waitUntilReady(t *testing.T, timeout time.Duration) {
+func (s *server) waitUntilReady(t *testing.T) {
 	t.Helper()
-	deadline := time.Now().Add(timeout)
-	for {
-		status, _, err := s.call(http.MethodGet, "/v2/status", nil)
-		if err == nil && status == http.StatusNoContent {
-			return
-		}
-		if time.Now().After(deadline) || s.cmd.ProcessState != nil {
-			_ = s.cmd.Process.Kill()
-			t.Fatalf("the server does not come up (%v, status %d):\n%s", err, status, s.log.String())
-		}
-		pollDelay()
-	}
-}
-
-// pollDelay paces the polling of a server that is not listening yet.
-func pollDelay() {
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Millisecond)
-	defer cancel()
-	<-ctx.Done()
+	s.mustCall(t, http.MethodGet, "/v2/status", nil, http.StatusNoContent)
 }
 
 // kill sends SIGKILL and waits for the process to exit.
@@ -183,13 +245,36 @@ func (s *server) deploy(name, content string) (int, map[string]any, error) {
 	return s.send(request)
 }
 
-// total returns the number of items that match a search.
-func (s *server) total(t *testing.T, path string, filter map[string]any) int {
+// mustCall repeats a request until it gets a definite response, which must have one of the wanted statuses.
+func (s *server) mustCall(t *testing.T, method, path string, body any, want ...int) (result map[string]any) {
 	t.Helper()
-	status, result, err := s.call(http.MethodPost, path,
-		map[string]any{"filter": filter, "page": map[string]any{"limit": 1}})
-	if err != nil || status != http.StatusOK {
-		t.Fatalf("search %s %v: %v, status %d, %v", path, filter, err, status, result)
+	var status int
+	retry(t, func() (err error) {
+		if status, result, err = s.call(method, path, body); isTransient(status) {
+			return fmt.Errorf("%s %s: status %d, %v", method, path, status, result)
+		}
+		return err
+	})
+	if !slices.Contains(want, status) {
+		t.Fatalf("%s %s %v: got status %d, want %v: %v", method, path, body, status, want, result)
 	}
-	return int(result["page"].(map[string]any)["totalItems"].(float64))
+	return result
+}
+
+// search returns all entities of a kind that match a filter.
+func (s *server) search(t *testing.T, kind string, filter map[string]any) (all []map[string]any) {
+	t.Helper()
+	const limit = 1000
+	for page := map[string]any{"limit": limit}; ; {
+		query := map[string]any{"filter": filter, "page": page}
+		result := s.mustCall(t, http.MethodPost, "/v2/"+kind+"/search", query, http.StatusOK)
+		items := result["items"].([]any)
+		for _, item := range items {
+			all = append(all, item.(map[string]any))
+		}
+		if len(items) < limit {
+			return all
+		}
+		page["after"] = result["page"].(map[string]any)["endCursor"]
+	}
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-var sharedServer = sync.OnceValues(func() (*Server, error) { return newServer(nil) })
+var sharedServer = sync.OnceValues(func() (*Server, error) { return newServer(nil, initdb) })
 
 // URL creates an empty database, which is dropped when the test ends, and returns its URL. The database is on the
 // server named by the URL in TUTTI_TEST_DATABASE, or else on one that all tests of the process share. Its ICU locale

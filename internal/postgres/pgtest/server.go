@@ -62,7 +62,12 @@ type Server struct {
 func Start(t testing.TB, settings ...string) *Server {
 	t.Helper()
 	skipUnlessInstalled(t)
-	s, err := newServer(settings)
+	return start(t, settings, initdb)
+}
+
+func start(t testing.TB, settings, create []string) *Server {
+	t.Helper()
+	s, err := newServer(settings, create)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,8 +78,11 @@ func Start(t testing.TB, settings ...string) *Server {
 
 // URL returns the superuser's URL of an initially empty database. It stays the same across restarts.
 func (s *Server) URL() string {
-	return fmt.Sprintf("postgres://postgres@127.0.0.1:%d/postgres?sslmode=disable", s.port)
+	return "postgres://postgres@" + s.Address() + "/postgres?sslmode=disable"
 }
+
+// Address returns the server's host and port.
+func (s *Server) Address() string { return "127.0.0.1:" + strconv.Itoa(s.port) }
 
 // Stop disconnects all clients and shuts the server down cleanly.
 func (s *Server) Stop() { s.terminate(syscall.SIGINT) }
@@ -91,7 +99,16 @@ func (s *Server) Restart() {
 	}
 }
 
-func newServer(settings []string) (_ *Server, err error) {
+var initdb = []string{
+	"initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync",
+	"--locale=C", "--locale-provider=icu", "--icu-locale=en-US",
+}
+
+// randomPort returns a port that the kernel never assigns by itself, so that it is not taken during a restart.
+func randomPort() int { return 10000 + rand.IntN(16000) }
+
+// newServer starts a server on the directory "data" that the command create makes.
+func newServer(settings, create []string) (_ *Server, err error) {
 	s := &Server{settings: slices.Concat(defaultSettings, settings)}
 	if s.dir, err = os.MkdirTemp("", "tutti-pgtest-"); err != nil {
 		return nil, err
@@ -107,14 +124,11 @@ func newServer(settings []string) (_ *Server, err error) {
 	if err := s.startWatchdog(); err != nil {
 		return nil, err
 	}
-	initdb := s.command("initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync",
-		"--locale=C", "--locale-provider=icu", "--icu-locale=en-US")
-	if output, err := initdb.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("initdb: %w\n%s", err, output)
+	if err := s.runProgram(create...); err != nil {
+		return nil, err
 	}
 	for range 10 {
-		// The kernel never assigns ports of this range by itself, so the port is not taken during a restart.
-		s.port = 10000 + rand.IntN(16000)
+		s.port = randomPort()
 		if err = s.run(); err == nil {
 			return s, nil
 		}
@@ -126,6 +140,13 @@ func (s *Server) command(program string, args ...string) *exec.Cmd {
 	cmd := exec.Command(filepath.Join(binDir(), program), args...)
 	cmd.Dir, cmd.SysProcAttr = s.dir, s.account
 	return cmd
+}
+
+func (s *Server) runProgram(args ...string) error {
+	if output, err := s.command(args[0], args[1:]...).CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w\n%s", args[0], err, output)
+	}
+	return nil
 }
 
 // startWatchdog starts a process that removes the server when its input is closed, even if the test process is killed.
