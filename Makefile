@@ -48,7 +48,7 @@ SHORTENED := ./client ./dmn ./internal/engine ./internal/readmodel/search
 .PHONY: test-integration
 test-integration: export PATH := $(CURDIR)/bin/seaweedfs/bin:$(CURDIR)/bin/azurite/node_modules/.bin:$(PATH)
 test-integration: postgres test-servers ## Run the public clients, the built binary, multi-node and short crash tests (needs Node, Python, Java, Maven)
-	$(GO) test -tags integration -timeout 30m ./internal/cluster ./objectstore ./test/... $(SHORTENED)
+	$(GO) test -tags integration -timeout 30m ./internal/cluster ./internal/postgres ./objectstore ./test/... $(SHORTENED)
 	$(GO) test -tags integration -run 'TestDatabase(Import|Grows)' ./internal/cli/servercmd
 	$(GO) -C tools test -tags integration -run TestInstallGuide ./release
 	@for program in node npm python3 java mvn weed azurite-blob; do \
@@ -142,13 +142,15 @@ tag: ## Run CI and tag a release: make tag VERSION=v0.2.0
 # Long-running checks. Randomized ones print their seed.
 
 ROUNDS   ?= 200
+KILLS    ?= 1000
 SIMULATE ?= 10m
 FUZZTIME ?= 60s
 
 .PHONY: crash
-crash: postgres ## Kill a server ROUNDS times under load and check that no acknowledged command is lost
+crash: postgres ## Kill a server ROUNDS times and cluster nodes KILLS times, inject database faults, and check that nothing is lost
 	$(GO) test -count=1 -v -timeout 1h ./internal/cluster/partition -everypoint
-	$(GO) test -count=1 -v -timeout 3h -tags integration ./test/crash -crash.rounds $(ROUNDS) -crash.seed 0
+	$(GO) test -count=1 -v -timeout 3h -tags integration ./test/crash -crash.rounds $(ROUNDS) -crash.seed 0 \
+		-crash.kills $(KILLS) -crash.hold 1 -crash.stall 30s -crash.transaction 10m
 
 .PHONY: simulation
 simulation: ## Simulate random processes, commands and faults for SIMULATE

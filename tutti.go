@@ -449,17 +449,20 @@ func (c *Cluster) Health() Health {
 	}
 	g := c.serving.Load()
 	h := Health{Live: true, Components: map[string]string{"readModel": "", "journal": ""}}
+	leadsAny := false
 	for _, p := range g.inner.Partitions() {
+		leadsAny = leadsAny || p.IsLocal
 		text := ""
 		if p.Err != nil {
 			text, h.Live = p.Err.Error(), false
 		}
 		h.Components["partition-"+strconv.Itoa(int(p.Number))] = text
 	}
-	if g.inner.HasDatabase() { // the node loads a failed partition again, and serves the others meanwhile
+	// With a database the node loads a failed partition again, and serves the others meanwhile if it has any.
+	h.Ready = (h.Live || g.inner.HasDatabase() && leadsAny) && !g.gate.isClosed()
+	if g.inner.HasDatabase() {
 		h.Live, h.Components["database"] = true, ""
 	}
-	h.Ready = h.Live && !g.gate.isClosed()
 	if err := g.inner.DatabaseErr(); err != nil {
 		h.Components["database"], h.Ready = err.Error(), false
 	}

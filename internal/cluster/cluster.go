@@ -66,6 +66,8 @@ type Options struct {
 	// DocumentStores lists additional document stores by name. A nil entry is an alias of the built-in store.
 	DocumentStores map[string]document.RemoteConfig
 	DocumentStore  string // name of the default store; empty means the built-in store
+
+	skipSweeps bool // lets a test show that job hints work on their own
 }
 
 // Cluster is the local node: it owns the stores and partitions and routes commands. It is safe for concurrent use.
@@ -134,7 +136,9 @@ func Open(o Options) (*Cluster, error) {
 		}
 	}
 	(&housekeeper{c: c}).start()
-	c.background.Every(sweepInterval, c.jobs.sweep)
+	if !o.skipSweeps {
+		c.background.Every(sweepInterval, c.jobs.sweep)
+	}
 	c.background.Go(c.probeBuckets)
 	return c, nil
 }
@@ -260,14 +264,15 @@ func (c *Cluster) Directory() *identity.Directory { return c.directory.Load() }
 
 // PartitionStatus is the health of a partition.
 type PartitionStatus struct {
-	Number int32 // starts at 1
-	Err    error // nil if healthy
+	Number  int32 // starts at 1
+	Err     error // nil if healthy
+	IsLocal bool  // whether this node is the leader
 }
 
 // Partitions returns the health of every partition.
 func (c *Cluster) Partitions() (all []PartitionStatus) {
 	for _, h := range c.partitions() {
-		all = append(all, PartitionStatus{h.number, h.Err()})
+		all = append(all, PartitionStatus{h.number, h.Err(), h.local.Load() != nil})
 	}
 	return all
 }

@@ -67,20 +67,31 @@ func (f *follower) waitFor(ctx context.Context, position int64) (err error) {
 	return err
 }
 
-func (f *follower) catchUp(ctx context.Context) (err error) {
-	r := f.replica.Load()
-	if r == nil {
-		if r, err = f.m.loadReplica(ctx, 1); err != nil {
+// catchUp replays the log. It loads a new replica at first, and if the leader has trimmed rows that this one needs.
+func (f *follower) catchUp(ctx context.Context) error {
+	if r := f.replica.Load(); r != nil {
+		if err := f.replay(ctx, r, false); !errors.Is(err, journal.ErrLogGap) {
 			return err
 		}
-		f.replica.Store(r)
 	}
+	r, err := f.m.loadReplica(ctx, 1)
+	if err != nil {
+		return err
+	}
+	if old := f.replica.Swap(r); old != nil {
+		err = old.Close()
+	}
+	return errors.Join(err, f.replay(ctx, r, true))
+}
+
+func (f *follower) replay(ctx context.Context, r *replica.Replica, isNew bool) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*f.m.opts.Lease)
 	defer cancel()
 	startedAt := time.Now()
 	replayed, err := r.CatchUp(ctx)
+	replayed.IsIncomplete = replayed.IsIncomplete || isNew
 	readErr := r.View(func(tx *state.Tx) { f.publish(tx, replayed) })
-	if err = errors.Join(err, readErr); readErr != nil || errors.Is(err, journal.ErrLogGap) {
+	if err = errors.Join(err, readErr); readErr != nil {
 		f.m.end(fmt.Errorf("%w: cannot follow partition 1: %w", journal.ErrSessionEnded, err))
 	}
 	if err == nil {
@@ -140,8 +151,10 @@ func (f *follower) propagate(ctx context.Context, execute func() (any, error)) (
 }
 
 func (f *follower) view(read func(*state.Tx)) error {
-	if r := f.replica.Load(); r != nil {
-		return r.View(read)
+	for r := f.replica.Load(); r != nil; r = f.replica.Load() {
+		if err := r.View(read); !errors.Is(err, replica.ErrClosed) || r == f.replica.Load() { // else it was just replaced
+			return err
+		}
 	}
 	return replica.ErrClosed
 }

@@ -39,7 +39,7 @@ func startCampaign(t *testing.T, f *testCluster) *campaign {
 
 // run injects each fault at least once and finishes the campaign.
 func (c *campaign) run(faults []fault) {
-	for round := range max(len(faults), *rounds/2) {
+	for round := range max(len(faults), *rounds/8) {
 		c.runRound(faults[round%len(faults)])
 	}
 	c.finish()

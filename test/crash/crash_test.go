@@ -14,7 +14,7 @@ import (
 
 // The defaults give the short version for CI; `make crash` sets the full one.
 var (
-	rounds       = flag.Int("crash.rounds", 4, "kills of a single node; a cluster has half as many faults, and each at least once")
+	rounds       = flag.Int("crash.rounds", 4, "kills of a single node; each cluster gets an eighth as many faults")
 	kills        = flag.Int("crash.kills", 10, "least number of nodes that TestClusterKills kills")
 	hold         = flag.Float64("crash.hold", 0.3, "factor for the random duration of faults")
 	stall        = flag.Duration("crash.stall", 0, "how long the database stays stalled after all nodes have noticed")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -53,6 +54,9 @@ var databaseFaults = []fault{
 			go sendCreation(n.process)
 		}
 		awaitUnready(t, "is full", f.nodes...)
+		f.kill(t, 0) // a node that cannot even take over
+		f.launch(t, 0)
+		awaitUnready(t, "is full", f.nodes[0])
 		f.sql.Exec("DROP FUNCTION fail CASCADE")
 	}},
 }
@@ -71,7 +75,8 @@ func TestDatabaseFaults(t *testing.T) {
 	database := pgtest.Start(t)
 	f := newTestCluster(t, database.URL(), 3)
 	f.proxyDatabase(t, database.Address())
-	startCampaign(t, f).run(append(append(databaseFaults, connectionFaults...), databaseCrash(database, "is unreachable")))
+	faults := slices.Concat(databaseFaults, connectionFaults)
+	startCampaign(t, f).run(append(faults, databaseCrash(database, "is unreachable")))
 }
 
 func TestFaultsThroughPgBouncer(t *testing.T) {
@@ -96,7 +101,8 @@ func TestNodeWaitsForAUsableDatabase(t *testing.T) {
 	pgtest.Connect(t, database.URL()).Exec("DROP SCHEMA tutti CASCADE")
 	f.repair(t)
 	deployAll(t, f.nodes[0].process)
-	if log := f.nodes[0].process.log.String(); !strings.Contains(log, "is unreachable") || !strings.Contains(log, "too new") {
+	log := f.nodes[0].process.log.String()
+	if !strings.Contains(log, "is unreachable") || !strings.Contains(log, "too new") {
 		t.Error("the log does not name both causes")
 	}
 }

@@ -90,7 +90,8 @@ func testRewind(t *testing.T, f *testCluster, successor *pgtest.Server, mark, re
 	lost.awaitProgress(t)
 	afterMark := lost.l.copyCreations()
 	rewind()
-	pgtest.Connect(t, successor.URL()).Await("(SELECT count(*) FROM tutti.node WHERE incarnation = tutti.incarnation()) = 3")
+	f.sql = pgtest.Connect(t, successor.URL())
+	f.sql.Await("(SELECT count(*) FROM tutti.node WHERE incarnation = tutti.incarnation()) = 3")
 	f.repair(t)
 	_, _ = w.finish(), lost.finish() // these clients may have completed a task once in each history
 

@@ -40,7 +40,7 @@ func (s *Server) BackUp() {
 	check(s.t, s.runProgram(s.baseBackup("backup")...))
 }
 
-// RecoverTo kills the server and starts a point-in-time recovery to a point named with pg_create_restore_point.
+// RecoverTo kills the server and runs a point-in-time recovery to a point named with pg_create_restore_point.
 func (s *Server) RecoverTo(restorePoint string) {
 	s.t.Helper()
 	s.Kill()
@@ -52,4 +52,5 @@ func (s *Server) RecoverTo(restorePoint string) {
 	s.settings = append(s.settings,
 		"restore_command=cp ../old/pg_wal/%f %p", "recovery_target_name="+restorePoint, "recovery_target_action=promote")
 	s.Restart()
+	Connect(s.t, s.URL()).Await("NOT pg_is_in_recovery()")
 }

@@ -21,13 +21,15 @@ const timeout = 2 * time.Minute
 
 var defaultSettings = []string{
 	"listen_addresses=127.0.0.1", "unix_socket_directories=", "fsync=off", "full_page_writes=off",
-	"max_connections=300",
+	"max_connections=300", "wal_retrieve_retry_interval=100ms", "wal_init_zero=off",
 }
 
 // binDir returns the directory of PostgreSQL's server programs, or "" if there is none.
 var binDir = sync.OnceValue(func() string {
 	if path, err := exec.LookPath("initdb"); err == nil {
-		return filepath.Dir(path)
+		if path, err = filepath.EvalSymlinks(path); err == nil {
+			return filepath.Dir(path)
+		}
 	}
 	if paths, _ := filepath.Glob("/usr/lib/postgresql/[1-9][0-9]/bin/initdb"); len(paths) > 0 {
 		return filepath.Dir(slices.Max(paths))
