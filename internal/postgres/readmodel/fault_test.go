@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"io"
 	"net"
 	"strings"
 	"sync/atomic"
@@ -24,12 +23,23 @@ type commitFault func(conn net.Conn, request []byte)
 
 type faultyConn struct {
 	net.Conn
-	next *atomic.Pointer[commitFault]
+	next    *atomic.Pointer[commitFault]
+	isMuted *atomic.Bool
+}
+
+// Read discards the replies after a fault. During a slow Write, pgx calls it from another goroutine.
+func (c faultyConn) Read(reply []byte) (int, error) {
+	for {
+		if n, err := c.Conn.Read(reply); err != nil || !c.isMuted.Load() {
+			return n, err
+		}
+	}
 }
 
 func (c faultyConn) Write(request []byte) (int, error) {
 	if bytes.Contains(request, []byte("COMMIT\x00")) {
 		if fault := c.next.Swap(nil); fault != nil {
+			c.isMuted.Store(true)
 			(*fault)(c.Conn, request)
 			return len(request), nil
 		}
@@ -45,7 +55,7 @@ func connectWithFault(t *testing.T, url string, fault commitFault) node {
 		c.ConnConfig.TLSConfig = nil
 		c.ConnConfig.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
 			conn, err := new(net.Dialer).DialContext(ctx, network, address)
-			return faultyConn{conn, &next}, err
+			return faultyConn{conn, &next, new(atomic.Bool)}, err
 		}
 	})
 	t.Cleanup(func() {
@@ -57,15 +67,6 @@ func connectWithFault(t *testing.T, url string, fault commitFault) node {
 	return openNode(t, projection.Options{Backend: backend}, 2)
 }
 
-// deliver sends a request and discards the reply up to the message that the session is idle.
-func deliver(conn net.Conn, request []byte) {
-	_, err := conn.Write(request)
-	var reply bytes.Buffer
-	for err == nil && !bytes.HasSuffix(reply.Bytes(), []byte("Z\x00\x00\x00\x05I")) {
-		_, err = io.CopyN(&reply, conn, 1)
-	}
-}
-
 func TestAmbiguousCommitTakesEffectOnce(t *testing.T) {
 	for _, name := range []string{"request lost", "reply lost", "reply lost and cursors unreadable"} {
 		t.Run(name, func(t *testing.T) {
@@ -73,7 +74,10 @@ func TestAmbiguousCommitTakesEffectOnce(t *testing.T) {
 			hidesCursors := strings.HasSuffix(name, "unreadable")
 			n := connectWithFault(t, url, func(conn net.Conn, request []byte) {
 				if name != "request lost" {
-					deliver(conn, request)
+					conn.Write(request)
+					eventually(t, "the commit is done", func() bool {
+						return queryText(t, url, "SELECT 1 FROM tutti.cursor WHERE position > 0") != ""
+					})
 				}
 				if hidesCursors {
 					queryText(t, url, "ALTER VIEW tutti.position RENAME TO hidden")
