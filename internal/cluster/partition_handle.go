@@ -147,7 +147,8 @@ func (h *partitionHandle) Do(ctx context.Context, caller engine.Caller, cmd engi
 		case request.command == nil:
 			return nil, partition.UnknownOutcome(err)
 		default:
-			return nil, unavailable(cmp.Or(m.Err(), fmt.Errorf("partition %d has no reachable leader", h.number)))
+			noLeader := fmt.Errorf("partition %d has no reachable leader", h.number)
+			return nil, unavailable(cmp.Or(m.Err(), h.failure.Err(), noLeader))
 		}
 	}
 }

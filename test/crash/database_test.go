@@ -32,6 +32,13 @@ var connectionFaults = []fault{
 	}},
 }
 
+// A trigger raises the error of a table that cannot grow. If the WAL cannot grow, the server crashes instead.
+const (
+	fillDisk = `CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+		CREATE TRIGGER fail BEFORE INSERT ON tutti.log EXECUTE FUNCTION fail()`
+	freeDisk = "DROP FUNCTION fail CASCADE"
+)
+
 var databaseFaults = []fault{
 	{"the database stalls", func(t *testing.T, f *testCluster, _ *rand.Rand) {
 		f.uplinks.Split("0", "1", "2")
@@ -46,18 +53,13 @@ var databaseFaults = []fault{
 		f.sql.Exec("ALTER SYSTEM RESET default_transaction_read_only")
 		f.sql.Exec("SELECT pg_reload_conf()")
 	}},
-	// A trigger raises the error of a table that cannot grow. If the WAL cannot grow, the server crashes instead.
 	{"the database is full", func(t *testing.T, f *testCluster, _ *rand.Rand) {
-		f.sql.Exec(`CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
-			CREATE TRIGGER fail BEFORE INSERT ON tutti.log EXECUTE FUNCTION fail()`)
+		f.sql.Exec(fillDisk)
 		for _, n := range f.nodes {
 			go sendCreation(n.process)
 		}
 		awaitUnready(t, "is full", f.nodes...)
-		f.kill(t, 0) // a node that cannot even take over
-		f.launch(t, 0)
-		awaitUnready(t, "is full", f.nodes[0])
-		f.sql.Exec("DROP FUNCTION fail CASCADE")
+		f.sql.Exec(freeDisk)
 	}},
 }
 
@@ -98,7 +100,13 @@ func TestNodeWaitsForAUsableDatabase(t *testing.T) {
 	awaitUnready(t, "is unreachable", f.nodes...)
 	database.Restart()
 	awaitUnready(t, "too new for this program", f.nodes...)
-	pgtest.Connect(t, database.URL()).Exec("DROP SCHEMA tutti CASCADE")
+	f.sql = pgtest.Connect(t, database.URL())
+	f.sql.Exec("DROP SCHEMA tutti CASCADE")
+	f.repair(t)
+	f.sql.Exec(fillDisk)
+	f.sql.Exec("UPDATE tutti.lease SET epoch = epoch + 1") // the node must take over again, and cannot
+	awaitUnready(t, "is full", f.nodes...)
+	f.sql.Exec(freeDisk)
 	f.repair(t)
 	deployAll(t, f.nodes[0].process)
 	log := f.nodes[0].process.log.String()
