@@ -72,10 +72,3 @@ func (m *Mark[P]) watch(target P) <-chan struct{} {
 	}
 	return m.advanced
 }
-
-// HasWaiters reports whether a call to Wait has blocked since the position last advanced. Tests use it to synchronize.
-func (m *Mark[P]) HasWaiters() bool {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.advanced != nil
-}
