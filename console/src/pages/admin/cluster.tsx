@@ -7,6 +7,7 @@ import { QueryStatus } from '../../components/query-status'
 import { withBasePath } from '../../lib/base-path'
 import { serverNow } from '../../lib/clock'
 import { formatBytes, formatCount, plural } from '../../lib/format'
+import { toJson } from '../../lib/json'
 import { Exporters } from './exporters'
 import { AdminSection } from './layout'
 
@@ -19,7 +20,7 @@ export function Cluster() {
   const disk = useDiskSpace()
   const topology = useApi('getTopology')
   const { data, refetch } = topology
-  const membership = JSON.stringify(nodes)
+  const membership = toJson(nodes)
   useEffect(() => {
     if (membership !== '[]') void refetch()
   }, [membership, refetch])
