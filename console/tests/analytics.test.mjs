@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { helpers } from './fixtures.mjs'
 import { setUpConsole, withHistory } from './harness.mjs'
@@ -38,6 +39,8 @@ test('the slow region ranks first, and counts and percentiles agree with the sea
     const { length } = await instances({ state })
     await expectInstances(tile(name, length), length)
   }
+  const [download] = await Promise.all([s.page.waitForEvent('download'), panel('Drivers').getByText('CSV').click()])
+  assert.match(readFileSync(await download.path(), 'utf8'), /Variable.*Median \(ms\).*\r?\n.*region.*south/)
   const log = await fetch(new URL(await s.page.getByText('Event log (CSV)').getAttribute('href'), s.url))
   assert.match(await log.text(), /case:concept:name.*\r?\n.+/)
 })

@@ -109,7 +109,7 @@ interface Match {
   key: string
   duration: number
 }
-export type SelectedInstance = Match & { instance?: Schemas['ProcessInstanceResult'] }
+export type SelectedInstance = Match & Partial<Schemas['ProcessInstanceResult']>
 
 // useSelectedInstances lists the instances behind a number of a report, slowest first.
 export function useSelectedInstances(request: ReportRequest, selection: Selection): List<SelectedInstance> {
@@ -135,7 +135,7 @@ export function useSelectedInstances(request: ReportRequest, selection: Selectio
   return {
     id: toJson([request, selection]),
     items: (pages ?? []).flatMap(({ items, instances }) =>
-      items.map((match) => ({ ...match, instance: instances.find((i) => i.processInstanceKey === match.key) })),
+      items.map((match) => ({ ...match, ...instances.find((i) => i.processInstanceKey === match.key) })),
     ),
     data: pages && { totalItems: pages[0].total },
     error: query.error,

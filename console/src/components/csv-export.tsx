@@ -7,14 +7,14 @@ import { FormDialog, InputField } from './form-dialog'
 
 interface CsvExportProps {
   name: string
-  list: Pick<List<object>, 'items' | 'csvUrl'>
+  list: Pick<List<object>, 'items' | 'csvUrl' | 'hasNextPage'>
   offersVariables?: boolean // asks which process variables to add as columns
 }
 
 // CsvExport is the button that saves all matches of a list.
-export function CsvExport({ name, list: { items, csvUrl }, offersVariables }: CsvExportProps) {
+export function CsvExport({ name, list: { items, csvUrl, hasNextPage }, offersVariables }: CsvExportProps) {
   const [isChoosing, setChoosing] = useState(false)
-  if (!items.length || (csvUrl && !serverInfo.hasConsoleRoutes)) return null
+  if (!items.length || (csvUrl ? !serverInfo.hasConsoleRoutes : hasNextPage)) return null
   const start = () => {
     if (!csvUrl) downloadCsv(name, items)
     else if (offersVariables) setChoosing(true)

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-
-	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // Selection describes the finished instances behind a number of a Report. Empty fields match all instances.
@@ -68,14 +66,11 @@ func NewFinder(o Options, s Selection, after *Match) (*Finder, error) {
 // Add adds the matching instances of a rollup that are selected.
 func (f *Finder) Add(r *Rollup, matches func(*Instance) bool) error {
 	s, o := &f.selection, &f.options
-	paths, labels := make([]bool, len(r.paths)), make([]bool, len(r.labels))
-	for n, encoded := range r.paths {
-		var p Path
-		if err := codec.Decode(encoded, &p); err != nil {
-			return err
-		}
-		paths[n] = s.matchesPath(&p)
+	hasPath, err := r.hasPath(s.matchesPath)
+	if err != nil {
+		return err
 	}
+	labels := make([]bool, len(r.labels))
 	for n, l := range r.labels {
 		labels[n] = factKinds[l.Kind] == s.Fact && cmp.Or(s.ID, l.ID) == l.ID && cmp.Or(s.Value, l.Value) == l.Value &&
 			s.Index == l.Index && o.isVisible(l)
@@ -90,7 +85,7 @@ func (f *Finder) Add(r *Rollup, matches func(*Instance) bool) error {
 		})
 	}
 	return r.each(func(i *Instance) error {
-		if paths[i.path] && (!s.IsCompleted || !i.IsCanceled) && o.Period().contains(i.EndedAt) &&
+		if hasPath(i) && (!s.IsCompleted || !i.IsCanceled) && o.Period().contains(i.EndedAt) &&
 			o.Duration.contains(i.Duration()) && s.Duration.contains(i.Duration()) &&
 			(s.Fact == "" || hasFact(i.Facts)) && matches(i) {
 			f.add(Match{i.Key, i.Duration()})

@@ -104,3 +104,23 @@ func (p *Path) variant() (id string, flows []string) {
 	hash := sha256.Sum256([]byte(strings.Join(flows, " ")))
 	return hex.EncodeToString(hash[:8]), flows
 }
+
+// HasElement returns the test whether an instance of the rollup reached a matching element.
+func (r *Rollup) HasElement(matches func(id string) bool) (func(*Instance) bool, error) {
+	return r.hasPath(func(p *Path) bool {
+		return slices.ContainsFunc(p.steps, func(s step) bool { return matches(s.elementID) })
+	})
+}
+
+// hasPath returns the test whether an instance of the rollup has a matching path.
+func (r *Rollup) hasPath(matches func(*Path) bool) (func(*Instance) bool, error) {
+	isMatch := make([]bool, len(r.paths))
+	for n, encoded := range r.paths {
+		var p Path
+		if err := codec.Decode(encoded, &p); err != nil {
+			return nil, err
+		}
+		isMatch[n] = matches(&p)
+	}
+	return func(i *Instance) bool { return isMatch[i.path] }, nil
+}

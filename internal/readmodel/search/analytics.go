@@ -98,7 +98,7 @@ func (st Statistics) scanInstances(ctx context.Context, q Query, do func(instanc
 // whereInstances returns the authorized WHERE clause for reading all process instances t that match a query.
 func whereInstances(v *View, q Query) (statement, error) {
 	pc := v.newPlanContext()
-	pc.rows, pc.order = math.MaxInt32, anyOrder
+	pc.rows, pc.order = MaxTotal, anyOrder
 	where := builder{planContext: &pc}
 	err := processInstances.writeWhere(&where, q, nil)
 	return where.statement(), err
@@ -128,8 +128,9 @@ func (s instanceScan) eachRollup(period analytics.Range, visit func(*analytics.R
 	if err != nil {
 		return err
 	}
+	onElement, rest := splitConditions(rest, func(c Condition) bool { return c.Field == "elementId" && isEquality(c) })
 	matches := predicateFor(rest)
-	if matches == nil || len(s.query.Or) > 0 {
+	if matches == nil || len(s.query.Or) > 0 || len(onElement) > 1 {
 		keys, err := s.selectKeys("SELECT t.key AS k FROM process_instance t", s.query)
 		if err != nil {
 			return err
@@ -141,7 +142,16 @@ func (s instanceScan) eachRollup(period analytics.Range, visit func(*analytics.R
 		}
 	}
 	reader := projection.RollupReader{Store: s.reader.store, Query: s.rows}
-	return reader.Each(definitions, period, func(r *analytics.Rollup) error { return visit(r, matches) })
+	return reader.Each(definitions, period, func(r *analytics.Rollup) error {
+		if len(onElement) == 0 {
+			return visit(r, matches)
+		}
+		hasElement, err := r.HasElement(func(id string) bool { return slices.Contains(onElement[0].Values, any(id)) })
+		if err != nil {
+			return err
+		}
+		return visit(r, func(i *analytics.Instance) bool { return hasElement(i) && matches(i) })
+	})
 }
 
 // predicateFor returns the test for validated conditions, or nil if one of them needs the instances' rows.

@@ -98,7 +98,7 @@ export function Volume(analysis: Analysis) {
         {
           name: 'Finished',
           unit: 'count',
-          style: { type: 'bar', color: '--line2' },
+          style: { type: 'bar', color: '--frame-ink3' },
           ...perInterval((i) => i.finished, finished),
         },
         {

@@ -142,7 +142,8 @@ function Coverage({ report, baseline, requests }: { report: Report; baseline?: R
       <span>As of {formatDateTime(report.now)}.</span>
       {baseline && (
         <span>
-          {hasInstances(baseline) ? 'Compared with' : 'No instances to compare with'}: {requests.baselineName}.
+          Compared with: {requests.baselineName}
+          {!hasInstances(baseline) && ', which has no instances'}.
         </span>
       )}
       {requests.current?.duration && <span>The duration range does not apply to started and active instances.</span>}

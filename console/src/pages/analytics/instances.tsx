@@ -89,11 +89,14 @@ const FinishedInstances = ({ request, selection }: { request: ReportRequest; sel
     rowKey={(i) => i.key}
     rowHref={(i) => `/instances/${i.key}`}
     columns={[
-      { header: 'Instance', cell: (i) => <Link href={`/instances/${i.key}`}>{i.instance?.businessId ?? i.key}</Link> },
-      { header: 'State', cell: (i) => (i.instance ? <InstanceState instance={i.instance} /> : 'Deleted') },
-      { header: 'Version', cell: (i) => i.instance?.processDefinitionVersion },
-      { header: 'Started', cell: (i) => <Timestamp time={i.instance?.startDate} /> },
-      { header: 'Finished', cell: (i) => <Timestamp time={i.instance?.endDate} /> },
+      { header: 'Instance', cell: (i) => <Link href={`/instances/${i.key}`}>{i.businessId ?? i.key}</Link> },
+      {
+        header: 'State',
+        cell: (i) => (i.state ? <InstanceState instance={{ state: i.state, hasIncident: false }} /> : 'Deleted'),
+      },
+      { header: 'Version', cell: (i) => i.processDefinitionVersion },
+      { header: 'Started', cell: (i) => <Timestamp time={i.startDate} /> },
+      { header: 'Finished', cell: (i) => <Timestamp time={i.endDate} /> },
       { header: 'Duration', className: 'num', cell: (i) => formatDuration(i.duration) },
     ]}
   />

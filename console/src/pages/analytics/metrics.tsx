@@ -42,6 +42,8 @@ export function MetricValue<T>(props: { metric: Metric<T>; report: Report; row: 
   return <InstancesLink subset={subset && { ...subset, isBaseline }}>{formats[metric.unit](value)}</InstancesLink>
 }
 
+type Item = { Row: number }
+
 interface MetricTableProps<T> {
   analysis: Analysis
   noun: string // also names the table and its sort parameter
@@ -57,9 +59,19 @@ interface MetricTableProps<T> {
 // MetricTable shows a sortable column for each metric, with the baseline's value below the current one.
 export function MetricTable<T>({ analysis, rows, columns, metrics, current, ...rest }: MetricTableProps<T>) {
   const { report, baseline } = analysis
-  const items = rows.map((row, index) => ({ row, key: String(index) }))
-  type Item = (typeof items)[number]
-  const sortValues = Object.fromEntries(metrics.map((m) => [m.name, ({ row }: Item) => m.value(report, row) ?? -1]))
+  const valuesIn = (r: Report, row: T, suffix = '') =>
+    metrics.map((m) => [m.name + (m.unit === 'duration' ? ' (ms)' : '') + suffix, m.value(r, row) ?? null])
+  // The list's items are what its CSV file contains.
+  const items: Item[] = rows.map((row, index) =>
+    Object.fromEntries([
+      ['Row', index + 1],
+      ...columns.map((c) => [c.header, c.cell(row)]).filter(([, text]) => typeof text === 'string'),
+      ...valuesIn(report, row),
+      ...(baseline ? valuesIn(baseline, row, `, ${analysis.baselineName}`) : []),
+    ]),
+  )
+  const rowOf = (item: Item) => rows[item.Row - 1]
+  const sortValues = Object.fromEntries(metrics.map((m) => [m.name, (i: Item) => m.value(report, rowOf(i)) ?? -1]))
   const cell = (metric: Metric<T>, row: T) => (
     <>
       <MetricValue metric={metric} report={report} row={row} />
@@ -77,11 +89,16 @@ export function MetricTable<T>({ analysis, rows, columns, metrics, current, ...r
       className=""
       label={`Table of ${rest.noun}s`}
       list={useSortedList(completeList({}, items), sortValues, `sort-${rest.noun.replaceAll(' ', '-')}`)}
-      rowKey={(item) => item.key}
-      currentKey={items.find((item) => item.row === current)?.key}
+      rowKey={(item) => String(item.Row)}
+      currentKey={current ? String(rows.indexOf(current) + 1) : undefined}
       columns={[
-        ...columns.map((c) => ({ ...c, cell: ({ row }: Item) => c.cell(row) })),
-        ...metrics.map((m) => ({ header: m.name, sort: m.name, className: 'num', cell: (i: Item) => cell(m, i.row) })),
+        ...columns.map((c) => ({ ...c, cell: (i: Item) => c.cell(rowOf(i)) })),
+        ...metrics.map((m) => ({
+          header: m.name,
+          sort: m.name,
+          className: 'num',
+          cell: (i: Item) => cell(m, rowOf(i)),
+        })),
       ]}
     />
   )

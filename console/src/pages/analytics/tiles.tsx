@@ -64,7 +64,7 @@ function tilesOf({ report, request: { target } }: Analysis): Tile[] {
 // formatChange shows the difference of shares in percentage points, and other differences in percent.
 function formatChange(unit: Unit, value?: number, before?: number) {
   if (value === undefined || before === undefined || (!before && unit !== 'share')) return ''
-  const change = Math.round(100 * (unit === 'share' ? value - before : value / before - 1))
+  const change = Math.round(1000 * (unit === 'share' ? value - before : value / before - 1)) / 10
   const amount = unit === 'share' ? plural(Math.abs(change), 'point') : `${formatCount(Math.abs(change))} %`
   return (change > 0 ? '+' : change < 0 ? '−' : '±') + amount
 }

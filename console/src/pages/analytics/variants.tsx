@@ -17,7 +17,10 @@ export function Variants(analysis: Analysis) {
   const selected = report.variants.find((v) => v.id === params.get('variant'))
   const names = (ids: string[]) => ids.map((id) => elementName(model, id)).join(', ')
   const describe = ({ flows }: Variant) => {
-    const choices = names(branchesOf(model).flatMap((flow) => (flows.includes(flow.id) ? flow.to : [])))
+    const choices = branchesOf(model)
+      .filter((flow) => flows.includes(flow.id))
+      .map((flow) => (flow.name ? `${model?.names[flow.from]} ${flow.name}` : elementName(model, flow.to)))
+      .join(', ')
     const isOtherVersion = model && flows.some((id) => !model.flows.some((flow) => flow.id === id))
     return isOtherVersion ? `${choices} (another version)` : choices
   }
