@@ -67,6 +67,10 @@ const maxExporters = 16
 
 var exporterNamePattern = regexp.MustCompile(`^[a-z0-9_]{1,64}$`)
 
+// exporterFilterPattern matches the keys whose default is to export everything. Unlike for other keys, an empty YAML
+// value must not select that default.
+var exporterFilterPattern = regexp.MustCompile(`^tutti\.exporters\.[^.]+\.(types|processes|tenants)$`)
+
 // exportSettings are shortcuts for the exporter named "webhook". applyExporterKey parses all other settings.
 var exportSettings = []setting{
 	{

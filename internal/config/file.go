@@ -81,6 +81,10 @@ func (w *walker) walk(node *yaml.Node, name string, depth int) error {
 	if w.seen++; w.seen > maxYAMLNodes {
 		return w.errorf(node, "expected at most %d keys and levels in all", maxYAMLNodes)
 	}
+	isEmpty := node.Tag == "!!null" || node.Value == "" && len(node.Content) == 0
+	if isEmpty && exporterFilterPattern.MatchString(normalize(name)) {
+		return w.errorf(node, `%s: expected a list of values, or "*" for all, found an empty one`, name)
+	}
 	switch node.Kind {
 	case yaml.DocumentNode:
 		for _, child := range node.Content {

@@ -64,6 +64,7 @@ func TestInvalidSettings(t *testing.T) {
 	const hook, broker = "webhook.url: 'http://h', ", "kafka.brokers: 'h:1', "
 	for settings, want := range map[string]string{
 		"webhook.url: example.com/hidden":      "expected a webhook URL",
+		"webhook.url: 'http://h:80800/hidden'": "port from 1 to 65535",
 		hook + "webhook.secret: hidden":        "24 to 64 bytes",
 		hook + `webhook.authorization: "a\nb"`: "one line",
 		hook + "tls.enabled: true":             "https://",

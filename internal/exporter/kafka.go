@@ -63,8 +63,7 @@ func openKafka(ctx context.Context, c config.Exporter, tlsConfig *tls.Config, lo
 		return nil, fmt.Errorf("kafka.topic: expected up to 249 letters, digits and ._-, found %q", k.topic)
 	}
 	for _, broker := range k.brokers {
-		_, port, _ := net.SplitHostPort(broker)
-		if _, err := strconv.ParseUint(port, 10, 16); err != nil {
+		if _, port, _ := net.SplitHostPort(broker); !isValidPort(port) {
 			return nil, fmt.Errorf("kafka.brokers: expected addresses such as kafka.example.com:9092, found %q", broker)
 		}
 	}

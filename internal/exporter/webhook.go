@@ -48,6 +48,8 @@ func newWebhook(c config.Exporter, tlsConfig *tls.Config, log *slog.Logger) (*we
 	switch {
 	case err != nil || u.Hostname() == "" || u.Scheme != "http" && u.Scheme != "https":
 		return nil, errors.New("expected a webhook URL such as https://example.com/events")
+	case u.Port() != "" && !isValidPort(u.Port()):
+		return nil, errors.New("expected a port from 1 to 65535 in the webhook URL")
 	case tlsConfig != nil && u.Scheme != "https":
 		return nil, errors.New("the tls settings require a webhook URL that starts with https://")
 	case strings.ContainsFunc(c.Webhook.Authorization, unicode.IsControl):
@@ -78,6 +80,11 @@ func newWebhook(c config.Exporter, tlsConfig *tls.Config, log *slog.Logger) (*we
 		log.Warn("The webhook has no secret, so its requests are not signed.")
 	}
 	return w, nil
+}
+
+func isValidPort(text string) bool {
+	port, err := strconv.ParseUint(text, 10, 16)
+	return err == nil && port > 0
 }
 
 func (w *webhook) target() string { return w.url.Scheme + "://" + w.url.Host }
