@@ -86,6 +86,21 @@ func invalidParameter(name, reason string) *Problem {
 	return problemf(http.StatusBadRequest, TitleInvalidArgument, "the parameter %s %s", name, reason)
 }
 
+// checkParameters rejects unknown and repeated parameters, because ignoring a filter would export too much. names
+// lists the parameters that a download has besides the common ones.
+func checkParameters(query url.Values, names ...string) *Problem {
+	names = append(names, "filter", "tenant", "variable")
+	for name, values := range query {
+		if !slices.Contains(names, name) {
+			return invalidParameter(name, "is unknown; expected one of "+strings.Join(names, ", "))
+		}
+		if len(values) > 1 && name != "variable" && name != "like" {
+			return invalidParameter(name, "must not be repeated")
+		}
+	}
+	return nil
+}
+
 // decodeParameter decodes a JSON query parameter, if it is present.
 func decodeParameter(query url.Values, name string, into any) *Problem {
 	decoder := json.NewDecoder(strings.NewReader(cmp.Or(query.Get(name), "null")))
@@ -101,7 +116,8 @@ func decodeParameter(query url.Values, name string, into any) *Problem {
 
 func eventLogDownload(query url.Values) (download, *Problem) {
 	var filter map[string]any
-	if problem := decodeParameter(query, "filter", &filter); problem != nil {
+	problem := cmp.Or(checkParameters(query, "process", "format"), decodeParameter(query, "filter", &filter))
+	if problem != nil {
 		return download{}, problem
 	}
 	process := query.Get("process")
@@ -140,8 +156,10 @@ func listDownload(query url.Values) (download, *Problem) {
 	}
 	i := slices.IndexFunc(contract.Operations[:], func(op contract.Operation) bool { return op.ID == id })
 	segments, parameters := strings.Split(contract.Operations[i].Path, "/"), url.Values{"like": query["like"]}
+	names := []string{"operation", "sort", "like", "truncateValues"} // an export always has full values
 	for n, segment := range segments {
 		if name := strings.Trim(segment, "{}"); name != segment {
+			names = append(names, name)
 			if segments[n] = url.PathEscape(query.Get(name)); segments[n] == "" {
 				return download{}, invalidParameter(name, "is required")
 			}
@@ -151,7 +169,7 @@ func listDownload(query url.Values) (download, *Problem) {
 		parameters.Set("truncateValues", "false")
 	}
 	list.Path = strings.Join(segments, "/") + "?" + parameters.Encode()
-	problem := cmp.Or(decodeParameter(query, "filter", &list.Query.Filter),
+	problem := cmp.Or(checkParameters(query, names...), decodeParameter(query, "filter", &list.Query.Filter),
 		decodeParameter(query, "sort", &list.Query.Sort))
 	return download{segments[len(segments)-2] + ".csv", csvContentType, list.Write}, problem
 }
