@@ -288,6 +288,7 @@ func (s *Store) writeNext(ctx context.Context, retry *time.Timer) bool {
 	hasSkipped := err != nil && s.IsShared() && s.skipAppliedBatches(ctx, move.From)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	wasFailing := s.err != nil
 	s.err, s.oldest, s.inFlight = nil, time.Time{}, 0
 	if err != nil {
 		s.queue = append(taken, s.queue...)
@@ -295,8 +296,14 @@ func (s *Store) writeNext(ctx context.Context, retry *time.Timer) bool {
 		if !hasSkipped {
 			s.err = fmt.Errorf("the read model cannot be written: %w", err)
 			retry.Reset(retryDelay)
+			if !wasFailing && ctx.Err() == nil {
+				s.log.Warn("Cannot write the read model. Searches wait until a retry succeeds.", "error", err)
+			}
 		}
 		return hasSkipped
+	}
+	if wasFailing {
+		s.log.Info("The read model is writable again.")
 	}
 	s.rows.Add(int64(w.changes.count))
 	s.queueBytes -= bytes

@@ -46,6 +46,7 @@ type Store struct {
 	file      string
 	temporary *tempDir // nil for a persistent store
 	linger    time.Duration
+	log       *slog.Logger
 	db        *sql.DB // two connections: the writer's and the checkpoint's
 	readers   *sql.DB
 	slots     connectionSlots
@@ -133,6 +134,7 @@ func Open(opts Options) (*Store, error) {
 	if opts.Logger == nil {
 		opts.Logger = slog.New(slog.DiscardHandler)
 	}
+	s.log = opts.Logger
 	var err error
 	if opts.Backend != nil {
 		err = s.openShared(opts.Backend)

@@ -617,7 +617,8 @@ func TestOpenMigratesColumnsAndIndexes(t *testing.T) {
 
 func TestFailedWriteIsRetried(t *testing.T) {
 	requireSQLite(t)
-	s := open(t, Options{Linger: -1})
+	var logged strings.Builder
+	s := open(t, Options{Linger: -1, Logger: slog.New(slog.NewTextHandler(&logged, nil))})
 	limit := func(pages int) {
 		err := s.withWriter(context.Background(), func(ctx context.Context, w *writer) error {
 			return w.exec(ctx, fmt.Sprintf("PRAGMA max_page_count = %d", pages))
@@ -643,6 +644,9 @@ func TestFailedWriteIsRetried(t *testing.T) {
 	}
 	if err := s.Err(); err != nil {
 		t.Errorf("still unhealthy: %v", err)
+	}
+	if log := logged.String(); strings.Count(log, "is full") != 1 || strings.Count(log, "writable again") != 1 {
+		t.Errorf("want the cause and the recovery once each, got %s", log)
 	}
 	if got := readAll(t, s, ProcessInstances)[0].Definition; got != orderProcess {
 		t.Errorf("definition after the failure: %+v", got)
