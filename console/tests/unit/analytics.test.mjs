@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { divide, dividePrevious, parsePeriod } from '../../src/lib/analytics-period.ts'
 import { parseDurationRange, toDurationRangeText } from '../../src/lib/duration.ts'
 import { parseLocalTime, toLocalTime } from '../../src/lib/time-zone.ts'
+import { buildRequests } from '../../src/pages/analytics/requests.ts'
 
 test('a running period is compared with the same part of the previous one', () => {
   const now = parseLocalTime('2026-01-10T09:30')
@@ -15,6 +16,11 @@ test('a running period is compared with the same part of the previous one', () =
     [24, 53],
   )
   for (const text of ['0d', '..today', '2027-01-01..']) assert.throws(() => parsePeriod(text, now), /Expected/)
+})
+
+test('a period that starts in 1970 has no previous period', () => {
+  const params = new URLSearchParams({ period: '1970-01-01T00:00:00Z..' })
+  assert.deepEqual(Object.keys(buildRequests('order', params, [], Date.UTC(2026, 0))), ['current'])
 })
 
 test('ranges of durations are parsed exactly', () => {

@@ -49,7 +49,7 @@ export function buildRequests(process: string, params: URLSearchParams, terms: T
     }
     const { kind, value } = readComparison(params)
     expect(/^(previous|none|version|variable)$/.test(kind), 'previous, none, version or variable to compare with', kind)
-    if (kind === 'previous')
+    if (kind === 'previous' && period.from > 0)
       return { current, baseline: { ...current, bounds: dividePrevious(period, now) }, baselineName: 'previous period' }
     if (kind === 'none' || !value) return { current }
     const isReplaced = (term: Term) =>
