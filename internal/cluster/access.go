@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
 )
 
 // maxCallers is the capacity of accessCache.
@@ -49,6 +50,18 @@ func (c *Cluster) Access(principal identity.Principal) *identity.Access {
 	a := d.Access(d.Profile(principal), c.opts.Checks)
 	c.accessCache.put(d, key, a)
 	return a
+}
+
+// forwardedCaller applies the checks of the node that received a request. They differ from this node's while a rolling
+// restart changes the settings.
+func (m *member) forwardedCaller(principal identity.Principal, checks identity.Checks) engine.Caller {
+	caller := engine.Caller{Principal: principal}
+	if checks == m.c.opts.Checks {
+		caller.Access = m.c.Access(principal)
+	} else if d := m.c.Directory(); checks != (identity.Checks{}) {
+		caller.Access = d.Access(d.Profile(principal), checks)
+	}
+	return caller
 }
 
 // callerKey returns a cache key that covers the caller's identity and token claims. Names are quoted so that crafted

@@ -8,7 +8,7 @@ import (
 )
 
 // A snapshot is due after state changes of half the partition's size, within these bounds. The upper bound limits the
-// replay in a takeover to about a second. maxSnapshotAge lets deleted data leave the log of a quiet partition.
+// replay in a takeover to about a second. maxSnapshotAge applies to a partition that changes slowly.
 const (
 	minSnapshotBytes = 4 << 20
 	maxSnapshotBytes = 16 << 20

@@ -176,3 +176,15 @@ func TestDatabaseDocumentsAreShared(t *testing.T) {
 func TestDatabaseRetentionPerProcess(t *testing.T) {
 	checkRetentionPerProcess(t, newTestCluster(t, 1, 3).nodes[0])
 }
+
+func TestDatabaseLeaderAppliesTheChecksOfTheReceivingNode(t *testing.T) {
+	f := newTestCluster(t, 1, 1)
+	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
+	f.configure = func(o *Options) { o.Checks.Authorizations = true }
+	var stranger identity.Principal
+	stranger.Type, stranger.ID = identity.TypeUser, "eve"
+	_, err := f.start().Execute(t.Context(), stranger, &engine.CreateInstance{ProcessID: "one-task", Version: -1})
+	if rejection, ok := errors.AsType[*engine.Rejection](err); !ok || rejection.Code != engine.Forbidden {
+		t.Errorf("got %v, want a rejection for the missing permission", err)
+	}
+}

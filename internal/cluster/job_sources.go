@@ -144,6 +144,7 @@ func activateOnPartition(
 // activationRequest asks a node for jobs of the partitions that it leads.
 type activationRequest struct {
 	Caller identity.Principal
+	Checks identity.Checks
 	Jobs   *engine.ActivateJobs
 }
 
@@ -152,7 +153,7 @@ type activationRequest struct {
 func activateOnNode(
 	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, node *peer,
 ) (*engine.Activated, error) {
-	request := activationRequest{caller.Principal, cmd}
+	request := activationRequest{caller.Principal, node.m.c.opts.Checks, cmd}
 	response, err := callActivate.sendWithinLease(context.WithoutCancel(ctx), node, request)
 	if err != nil {
 		return nil, partition.ErrStopped
@@ -169,7 +170,7 @@ func (jp *jobPoller) handleActivate(ctx context.Context, from int64, r activatio
 	if node := jp.c.peer(from); node != nil && r.Jobs.Wait > 0 {
 		jp.hints.subscribe(node, r.Jobs.Queues())
 	}
-	caller := engine.Caller{Principal: r.Caller, Access: jp.c.Access(r.Caller)}
+	caller := jp.c.member.forwardedCaller(r.Caller, r.Checks)
 	out, err := jp.collect(ctx, caller, r.Jobs, jp.localSources(rand.Int()))
 	if ctx.Err() != nil {
 		jp.returnJobs(out.Jobs)

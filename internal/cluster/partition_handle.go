@@ -163,6 +163,9 @@ func (h *partitionHandle) tryLeader(ctx context.Context, r partitionRequest) (an
 	if err != nil {
 		return nil, err
 	}
+	if r.caller.Access != nil {
+		request.Checks = h.c.opts.Checks
+	}
 	response, err := callExecute.send(ctx, remote, request)
 	if errors.Is(err, partition.ErrStopped) {
 		return nil, err
@@ -184,9 +187,7 @@ func (m *member) handleExecute(ctx context.Context, _ int64, request commandRequ
 	if err != nil {
 		return encodeResponse(nil, err)
 	}
-	if request.IsRestricted {
-		r.caller.Access = m.c.Access(request.Caller)
-	}
+	r.caller = m.forwardedCaller(request.Caller, request.Checks)
 	response, err := encodeResponse(r.runOn(ctx, p))
 	response.CreationRate = m.c.creations.rate.Load()
 	return response, err

@@ -39,18 +39,16 @@ func must[M any](mode M, err error) M {
 
 // commandRequest is the wire form of a partitionRequest.
 type commandRequest struct {
-	Partition    int32
-	Caller       identity.Principal
-	IsRestricted bool   // whether the caller's permissions apply
-	Name         string // Go type of Command; empty for a wait
-	Command      cbor.RawMessage
-	Awaited      uint64
+	Partition int32
+	Caller    identity.Principal
+	Checks    identity.Checks // those of the node that received the command; none for its own commands
+	Name      string          // Go type of Command; empty for a wait
+	Command   cbor.RawMessage
+	Awaited   uint64
 }
 
 func encodeRequest(number int32, r partitionRequest) (request commandRequest, err error) {
-	request = commandRequest{
-		Partition: number, Caller: r.caller.Principal, IsRestricted: r.caller.Access != nil, Awaited: r.awaited,
-	}
+	request = commandRequest{Partition: number, Caller: r.caller.Principal, Awaited: r.awaited}
 	if r.command != nil {
 		request.Name, request.Command, err = encodeValue(commandTypes, r.command)
 	}

@@ -128,7 +128,7 @@ func (s *Store) MaintainRollups(ctx context.Context, report func(error)) {
 		// Rows are written in bursts, so a short pause may see only the queue.
 		newRows := s.Rows() - rows + queuedBytes/bytesPerRecord
 		if float64(newRows) > busyRowsPerSecond*max(pause+took, s.linger).Seconds() {
-			took *= busyPauseFactor
+			took = min(took*busyPauseFactor, 3*rollupInterval) // the step may have waited for a connection
 		}
 		if pause = took; !hasMore || err != nil {
 			pause = max(pause, rollupInterval)

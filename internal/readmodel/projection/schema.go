@@ -13,7 +13,7 @@ import (
 
 // Format is the current schema version. Version 0 is an empty database. New columns and indexes are added
 // automatically, so raise it only for other changes, or to make older programs refuse the file.
-const Format = 6
+const Format = 7
 
 // oldestFormat is the oldest schema version that can be upgraded. Earlier versions were only written together with
 // journal formats that are no longer supported.
