@@ -27,6 +27,13 @@ const (
 	maxAppendTimeout = 30 * time.Second
 )
 
+// After a statement for at least busyPartitions partitions, the next starts no sooner than busyInterval. Most of the
+// database's CPU time is per statement, so under load a fast database gets fewer and larger ones.
+const (
+	busyPartitions = 3
+	busyInterval   = 4 * time.Millisecond
+)
+
 // Appender commits the batches of all partitions that a node leads, with one statement at a time. Its queue is bounded
 // because each partition has only a few unconfirmed batches.
 type Appender struct {
@@ -114,7 +121,11 @@ func (w *logWriter) enqueue(b loggedBatch) <-chan error {
 func (a *Appender) run() {
 	for !a.background.IsStopping() {
 		if writers, taken := a.dequeue(); len(writers) > 0 {
+			startedAt := time.Now()
 			a.commit(writers, taken)
+			if len(writers) >= busyPartitions {
+				time.Sleep(busyInterval - time.Since(startedAt))
+			}
 			continue
 		}
 		select {
