@@ -1,5 +1,6 @@
 // Package clustertest lets one test suite run on a single node and on PostgreSQL. With TUTTI_TEST_BACKEND=postgres, a
-// test talks to the second of two nodes, so its commands for partition 1 are forwarded to the first.
+// test talks to the second of two nodes, so its commands for partition 1 are forwarded to the first. The nodes
+// connect through PgBouncer.
 package clustertest
 
 import (
@@ -35,7 +36,7 @@ func URL(t testing.TB, dir string) string {
 	t.Helper()
 	url, exists := urlByDir.Load(dir)
 	if !exists || dir == "" {
-		url = pgtest.URL(t)
+		url = pgtest.PooledURL(t)
 		urlByDir.Store(dir, url)
 	}
 	return url.(string)

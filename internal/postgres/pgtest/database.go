@@ -48,6 +48,18 @@ func URL(t testing.TB) string {
 	return address.String()
 }
 
+// PooledURL is like URL, with PgBouncer in front of the shared server.
+func PooledURL(t testing.TB) string {
+	t.Helper()
+	address, err := url.Parse(URL(t))
+	check(t, err)
+	if os.Getenv("TUTTI_TEST_DATABASE") == "" {
+		server, _ := sharedServer() // URL has checked the error
+		address.Host = server.startPooler(t)
+	}
+	return address.String()
+}
+
 func execute(url, statement string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()

@@ -8,10 +8,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"testing"
 )
 
 const poolerConfig = `[databases]
-postgres = host=127.0.0.1 port=%d user=postgres
+* = host=127.0.0.1 port=%d user=postgres
 [pgbouncer]
 listen_addr = 127.0.0.1
 listen_port = %d
@@ -24,28 +25,31 @@ max_client_conn = 300
 `
 
 // StartPooler starts PgBouncer in transaction mode in front of s, and returns its host and port.
-func (s *Server) StartPooler() string {
-	s.t.Helper()
+func (s *Server) StartPooler() string { return s.startPooler(s.t) }
+
+func (s *Server) startPooler(t testing.TB) string {
+	t.Helper()
 	program, err := exec.LookPath("pgbouncer")
 	if err != nil {
 		program, err = exec.LookPath("/usr/sbin/pgbouncer")
 	}
 	if err != nil {
-		s.t.Skip("this test needs PgBouncer: run `make postgres` or `brew install pgbouncer`")
+		t.Skip("this test needs PgBouncer: run `make postgres` or `brew install pgbouncer`")
 	}
 	var lastLine string
 	for range 10 {
-		port, config := randomPort(), filepath.Join(s.dir, "pgbouncer.ini")
-		check(s.t, os.WriteFile(config, fmt.Appendf(nil, poolerConfig, s.port, port), 0o644))
+		port := randomPort()
+		config := filepath.Join(s.dir, fmt.Sprintf("pgbouncer-%d.ini", port))
+		check(t, os.WriteFile(config, fmt.Appendf(nil, poolerConfig, s.port, port), 0o644))
 		// The shell stops the pooler when its input is closed, even if the test process is killed.
 		cmd := exec.Command("sh", "-c", `"$0" "$1" & exec 2>&-; read line; kill -9 $!; wait`, program, config)
 		cmd.Dir, cmd.SysProcAttr = s.dir, s.account
 		input, err := cmd.StdinPipe()
-		check(s.t, err)
+		check(t, err)
 		log, err := cmd.StderrPipe()
-		check(s.t, err)
-		check(s.t, cmd.Start())
-		s.t.Cleanup(func() {
+		check(t, err)
+		check(t, cmd.Start())
+		t.Cleanup(func() {
 			_ = input.Close()
 			_ = cmd.Wait()
 		})
@@ -56,6 +60,6 @@ func (s *Server) StartPooler() string {
 			}
 		}
 	}
-	s.t.Fatalf("PgBouncer did not start: %s", lastLine)
+	t.Fatalf("PgBouncer did not start: %s", lastLine)
 	return ""
 }
