@@ -114,7 +114,8 @@ func (p *Partition) now() int64 {
 
 // executeCommands executes the batch's commands, due timers and claimed long polls.
 func (p *Partition) executeCommands(e *batchRun, tx *engine.Tx) {
-	if len(e.batch) > 1 || p.rounds.hasQueuedSteps || p.hasQueuedCommands() {
+	isContended := len(e.batch) > 1 || p.rounds.hasQueuedSteps || p.hasQueuedCommands()
+	if isContended {
 		tx.Scheduler.SetContended()
 	}
 	budget := newTimeSlice(batchTime)
@@ -124,22 +125,32 @@ func (p *Partition) executeCommands(e *batchRun, tx *engine.Tx) {
 			tx.Reply(r.id, nil, ErrPaused)
 			continue
 		}
-		executeRequest(tx, r, min(commandTime, max(minCommandTime, budget.remaining())))
+		limitTime(tx, min(commandTime, max(minCommandTime, budget.remaining())), !isContended)
+		executeRequest(tx, r)
 	}
 	if e.ticked = !p.isPaused && p.nextDue != 0 && p.nextDue <= tx.Now(); e.ticked {
-		tx.Scheduler.LimitTime(newTimeSlice(commandTime).hasTime)
+		limitTime(tx, commandTime, false)
 		tx.Process(&engine.Tick{}, engine.Call{Request: tickRequest})
 	}
 	for _, r := range e.batch[own:] { // polls claimed by an earlier attempt
-		executeRequest(tx, r, minCommandTime)
+		limitTime(tx, minCommandTime, false)
+		executeRequest(tx, r)
 	}
 	if !p.isPaused {
 		p.servePolls(e, tx)
 	}
 }
 
-func executeRequest(tx *engine.Tx, r *request, within time.Duration) {
-	tx.Scheduler.LimitTime(newTimeSlice(within).hasTime)
+// limitTime starts a time slice.
+func limitTime(tx *engine.Tx, length time.Duration, mayExtend bool) {
+	if slice := newTimeSlice(length); mayExtend {
+		tx.Scheduler.LimitTime(slice.extended(tx.State.Writes))
+	} else {
+		tx.Scheduler.LimitTime(slice.hasTime)
+	}
+}
+
+func executeRequest(tx *engine.Tx, r *request) {
 	call := r.call
 	call.Request = r.id
 	tx.Process(r.cmd, call)
@@ -170,7 +181,8 @@ func (p *Partition) servePolls(e *batchRun, tx *engine.Tx) {
 		more = p.registerRequests(more) // register all first, so that each gets a response after a panic
 		e.batch, e.claimedPolls = append(e.batch, more...), e.claimedPolls+len(more)
 		for _, r := range more {
-			executeRequest(tx, r, minCommandTime)
+			limitTime(tx, minCommandTime, false)
+			executeRequest(tx, r)
 		}
 	}
 }
@@ -184,7 +196,7 @@ func (p *Partition) runRound(tx *engine.Tx) {
 	case p.rounds.contendedRounds > 0:
 		length = contendedRoundTime
 	}
-	tx.Scheduler.LimitTime(newTimeSlice(length).hasTime)
+	limitTime(tx, length, p.rounds.awaitedTicket != 0)
 	if p.opts.CheckSpace != nil && p.opts.CheckSpace(Starting) != nil {
 		tx.Scheduler.SetLowOnSpace()
 	}
@@ -211,6 +223,11 @@ func storeFailure(cause any) error {
 func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) error {
 	out := tx.End()
 	p.rounds.hasQueuedSteps, p.rounds.roundStalled = out.HasQueuedSteps, e.isRound && out.Position == 0
+	if !e.isRound && out.LastTicket != 0 {
+		p.rounds.awaitedTicket = out.LastTicket
+	} else if out.ServedBefore > p.rounds.awaitedTicket {
+		p.rounds.awaitedTicket = 0
+	}
 	p.clock, p.pinned = tx.Clock()
 	c := &pendingCommit{out: out, time: tx.Now(), isRound: e.isRound, permits: make([]permit, len(e.batch))}
 	for i, r := range e.batch {

@@ -17,6 +17,7 @@ const throttleInterval = 50 * time.Millisecond
 type roundScheduler struct {
 	hasQueuedSteps  bool          // whether stored steps await a scheduling round
 	roundStalled    bool          // whether the last round made no progress
+	awaitedTicket   int64         // last ticket of a command, until it has had a time slice; otherwise 0
 	postponements   int           // consecutive batches that postponed a round
 	contendedRounds int           // remaining rounds for which clients count as active
 	throttledUntil  time.Time     // earliest start of the next round

@@ -27,6 +27,25 @@ func (s timeSlice) remaining() time.Duration { return s.length - time.Since(s.be
 
 func (s timeSlice) hasTime() bool { return s.remaining() > 0 }
 
+// A pause of the process, for garbage collection or because the machine is busy, can use up a time slice before much
+// work is done. A short instance would then not appear to have run synchronously. Such a slice is extended until it
+// reaches one of these limits.
+const (
+	extensionSteps  = 64
+	extensionWrites = 256
+	extensionTime   = 100 * time.Millisecond
+)
+
+// extended returns hasTime with that extension. writes returns the number of state writes so far.
+func (s timeSlice) extended(writes func() int) func() bool {
+	steps, writesBefore := 0, writes()
+	return func() bool {
+		steps++
+		return s.hasTime() ||
+			steps <= extensionSteps && writes()-writesBefore < extensionWrites && time.Since(s.begin) < extensionTime
+	}
+}
+
 // hasQueuedCommands reports whether any priority queue is non-empty.
 func (p *Partition) hasQueuedCommands() bool {
 	for _, queue := range p.queues {
