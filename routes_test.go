@@ -22,7 +22,7 @@ var openRoutes = []string{"/", "GET /{$}", "GET /v2/openapi.json", "GET /setup",
 
 // mountedRoutes are assembled from a prefix, so that routes cannot find them.
 var mountedRoutes = []string{"POST /console/tasks/details", "POST /console/tasks/definition",
-	"GET /console/export/list", "GET /console/export/event-log",
+	"GET /console/export/list", "GET /console/export/event-log", "GET /console/export/analyzed-instances",
 	"GET /console/saved-filters", "GET /console/permissions", "GET /console/nodes", "GET /console/exporters"}
 
 // routePrefixes completes the relative routes of some files.

@@ -18,11 +18,16 @@ func (c *Cluster) RetentionOf(processID string) time.Duration {
 	return c.opts.Retention
 }
 
+// Retentions returns the distinct values of RetentionOf for all processes, in ascending order.
+func (c *Cluster) Retentions() []time.Duration {
+	ages := append(slices.Collect(maps.Values(c.opts.ProcessRetention)), c.opts.Retention)
+	slices.Sort(ages)
+	return slices.Compact(ages)
+}
+
 // applyRetention deletes expired history.
 func (h *housekeeper) applyRetention() {
-	ages := append(slices.Collect(maps.Values(h.c.opts.ProcessRetention)), h.c.opts.Retention)
-	slices.Sort(ages)
-	for _, age := range slices.Compact(ages) {
+	for _, age := range h.c.Retentions() {
 		if age > 0 {
 			h.deleteHistory(age)
 		}

@@ -29,7 +29,7 @@ func (i listItem) instanceKey() string { return plainText(i["processInstanceKey"
 // Write writes a header and all matches.
 func (l List) Write(ctx context.Context, api API, w io.Writer) error {
 	out := csvWriter{csv.NewWriter(w)}
-	if err := out.writeRow(l.Columns, prefixed("variable:", l.Variables)); err != nil {
+	if err := l.writeHeader(out); err != nil {
 		return err
 	}
 	for page, err := range pages[listItem](ctx, api, l.Path, l.Query) {
@@ -43,6 +43,10 @@ func (l List) Write(ctx context.Context, api API, w io.Writer) error {
 		}
 	}
 	return out.close()
+}
+
+func (l List) writeHeader(out csvWriter) error {
+	return out.writeRow(l.Columns, prefixed("variable:", l.Variables))
 }
 
 func (l List) writeItems(ctx context.Context, api API, out csvWriter, items []listItem) error {
@@ -61,6 +65,9 @@ func (l List) writeItems(ctx context.Context, api API, out csvWriter, items []li
 		if err != nil {
 			return err
 		}
+		if cells == nil {
+			continue
+		}
 		values, err := variables.cells(ctx, api, item.instanceKey())
 		if err != nil {
 			return err
@@ -72,7 +79,7 @@ func (l List) writeItems(ctx context.Context, api API, out csvWriter, items []li
 	return nil
 }
 
-// cells returns the fields of an item. A variable gets its full value.
+// cells returns the fields of an item. A variable gets its full value, or no cells if it has been deleted.
 func (l List) cells(ctx context.Context, api API, item listItem) ([]string, error) {
 	cells := make([]string, len(l.Columns))
 	for i, column := range l.Columns {
@@ -83,8 +90,11 @@ func (l List) cells(ctx context.Context, api API, item listItem) ([]string, erro
 		return cells, nil
 	}
 	value, err := variable{VariableKey: key, IsTruncated: true}.fullValue(ctx, api)
+	if value == nil {
+		return nil, err
+	}
 	cells[slices.Index(l.Columns, "value")], cells[slices.Index(l.Columns, "isTruncated")] = string(value), "false"
-	return cells, err
+	return cells, nil
 }
 
 // plainText returns a JSON string without its quotes, "" for null, and any other value as JSON.

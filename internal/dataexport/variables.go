@@ -22,12 +22,25 @@ type variable struct {
 
 func (v variable) instanceKey() string { return v.ProcessInstanceKey }
 
-// fullValue returns the value, with another request if the search has truncated it.
-func (v variable) fullValue(ctx context.Context, api API) (_ json.RawMessage, err error) {
+// fullValue returns the value, with another request if the search has truncated it. It returns nil if the variable has
+// been deleted since the search, for example by history retention.
+func (v variable) fullValue(ctx context.Context, api API) (json.RawMessage, error) {
 	if v.IsTruncated {
-		err = api.decode(ctx, http.MethodGet, "/variables/"+v.VariableKey, nil, &v)
+		if err := api.decode(ctx, http.MethodGet, "/variables/"+v.VariableKey, nil, &v); err != nil {
+			if v.isDeleted(ctx, api) {
+				return nil, nil
+			}
+			return nil, err
+		}
 	}
-	return json.RawMessage(v.Value), err
+	return json.RawMessage(v.Value), nil
+}
+
+// isDeleted reports whether a search succeeds and no longer finds the variable.
+func (v variable) isDeleted(ctx context.Context, api API) bool {
+	var found struct{ Items []variable }
+	q := Query{Filter: object{"variableKey": v.VariableKey}}
+	return api.decode(ctx, http.MethodPost, "/variables/search", q, &found) == nil && len(found.Items) == 0
 }
 
 // processVariables returns the variables in the root scopes of instances, ordered by instance. No names means all.

@@ -42,7 +42,8 @@ func TestAnalyticsSplitsTaskTimeAtTheAssignment(t *testing.T) {
 	}
 
 	for _, invalid := range []string{`"bounds":[5]`, `"bounds":[5,5]`, `"process":""`, `"showAssignees":true`,
-		`"filter":{"color":1}`, `"selection":{"fact":"color"}`} {
+		`"filter":{"color":1}`, `"selection":{"fact":"color"}`, `"target":-1`, `"duration":{"from":-1}`,
+		`"duration":{"from":5,"to":2}`, `"selection":{"duration":{"to":-1}}`, `"pageSize":-1`, `"pageSize":50001`} {
 		r, _ := http.NewRequest(http.MethodPost, h.url+analyticsPath, strings.NewReader(request+","+invalid+"}"))
 		r.SetBasicAuth("admin", password)
 		response, err := http.DefaultClient.Do(r)

@@ -29,3 +29,40 @@ func TestDownloadsAreFilteredByPermission(t *testing.T) {
 		}
 	}
 }
+
+func TestDownloadsOfUnknownAndUnreadableProcesses(t *testing.T) {
+	h := openProtected(t)
+	h.post("/users", `{"username":"mia","password":"`+password+`"}`, nil)
+	h.post("/authorizations", `{"ownerType":"USER","ownerId":"mia","resourceType":"PROCESS_DEFINITION",
+		"resourceId":"*","permissionTypes":["READ_PROCESS_DEFINITION"]}`, nil)
+	get := func(user, path string, status int) string {
+		t.Helper()
+		response, err := http.Get(strings.Replace(h.url, "://", "://"+user+":"+password+"@", 1) + "/console/export/" + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer response.Body.Close()
+		content, _ := io.ReadAll(response.Body)
+		if response.StatusCode != status {
+			t.Errorf("%s as %s: %d %s", path, user, response.StatusCode, content)
+		}
+		return string(content)
+	}
+	const log = "event-log?process=p&format="
+	unknown := get("admin", log+"xes", 404)
+	h.deploy("p")
+	get("admin", log+"csv", 200)
+	key := h.start("p", "tom")
+	h.post("/process-instances/"+key+"/cancellation", "{}", nil)
+	if unreadable := get("mia", log+"xes", 404); unreadable != unknown {
+		t.Errorf("the response reveals the process: %s differs from %s", unreadable, unknown)
+	}
+	get("mia", `analyzed-instances?request={"process":"p","bounds":[0,1],"selection":{}}`, 403)
+
+	var instance struct{ ProcessDefinitionKey string }
+	h.send("admin", http.MethodGet, "/v2/process-instances/"+key, "application/json", "", &instance)
+	h.post("/resources/"+instance.ProcessDefinitionKey+"/deletion", "{}", nil)
+	if content := get("admin", log+"csv", 200); !strings.Contains(content, key) {
+		t.Errorf("the history of a deleted definition is missing: %s", content)
+	}
+}

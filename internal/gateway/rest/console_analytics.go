@@ -46,9 +46,14 @@ func (a *API) computeAnalytics(ctx context.Context, statistics search.Statistics
 	if err != nil {
 		return nil, err
 	}
+	var retentions []int64
+	for _, age := range a.cluster.Retentions() {
+		retentions = append(retentions, age.Milliseconds())
+	}
 	return json.Marshal(struct {
 		*analytics.Report
-		Now       int64 `json:"now"`
-		Retention int64 `json:"retention"` // milliseconds; 0 means forever
-	}{report, options.Now, a.cluster.RetentionOf(request.Process).Milliseconds()})
+		Now            int64   `json:"now"`
+		Retention      int64   `json:"retention"`      // milliseconds; 0 means forever
+		RootRetentions []int64 `json:"rootRetentions"` // all that can apply to a called instance, ascending
+	}{report, options.Now, a.cluster.RetentionOf(request.Process).Milliseconds(), retentions})
 }

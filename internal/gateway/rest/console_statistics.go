@@ -49,19 +49,27 @@ func (a *API) mountConsoleQuery(
 			defer cancel()
 			response, err = run(ctx, consoleQuery{principal, a.viewFor(principal, r.Header.Get(tenantHeader)), name, body})
 		}
-		var problem *Problem
-		var invalid *contract.ValidationError
-		switch err = searchProblem(err); {
-		case errors.As(err, &problem):
-			return problem
-		case errors.As(err, &invalid):
-			return problemf(http.StatusBadRequest, TitleBadRequest, "%v", invalid)
-		case err != nil:
-			return problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "the data could not be read: %v", err)
+		if err != nil {
+			return consoleQueryProblem(err)
 		}
 		_ = writeBody(w, http.StatusOK, jsonContentType, response)
 		return nil
 	})
+}
+
+// consoleQueryProblem converts an error of the read model, or returns nil if err is nil.
+func consoleQueryProblem(err error) *Problem {
+	var problem *Problem
+	var invalid *contract.ValidationError
+	switch err = searchProblem(err); {
+	case errors.As(err, &problem):
+		return problem
+	case errors.As(err, &invalid):
+		return problemf(http.StatusBadRequest, TitleBadRequest, "%v", invalid)
+	case err != nil:
+		return problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "the data could not be read: %v", err)
+	}
+	return nil
 }
 
 func (a *API) computeStatistics(ctx context.Context, request consoleQuery) ([]byte, error) {

@@ -35,14 +35,15 @@ type download struct {
 	write                 func(context.Context, dataexport.API, io.Writer) error
 }
 
-// Downloads serves GET path/list and GET path/event-log, which docs/guides/exporting-data.md describes. next must
-// serve the REST API.
+// Downloads serves GET path/list, path/event-log and path/analyzed-instances, which docs/guides/exporting-data.md
+// describes. next must serve the REST API.
 func Downloads(a *API, path string, next http.Handler) http.Handler {
 	slots := make(chan struct{}, maxDownloads)
 	return a.mountAuthenticated(path, next, func(
 		w http.ResponseWriter, r *http.Request, _ identity.Principal, name string,
 	) *Problem {
-		file, problem := parseDownload(r, name)
+		caller := callerAPI{a, r, next}
+		file, problem := parseDownload(caller, name)
 		if problem != nil {
 			return problem
 		}
@@ -54,7 +55,7 @@ func Downloads(a *API, path string, next http.Handler) http.Handler {
 				"%d exports are already running; try again when one has finished", maxDownloads)
 		}
 		out := &downloadWriter{w: w, file: file}
-		err := file.write(r.Context(), callerAPI{a, r, next}.call, out)
+		err := file.write(r.Context(), caller.call, out)
 		if err != nil && out.hasStarted { // the browser must not keep an incomplete file
 			a.options.Logger.Warn("An export was aborted.", "file", file.fileName, "error", err)
 			panic(http.ErrAbortHandler)
@@ -66,7 +67,8 @@ func Downloads(a *API, path string, next http.Handler) http.Handler {
 	})
 }
 
-func parseDownload(r *http.Request, name string) (download, *Problem) {
+func parseDownload(caller callerAPI, name string) (download, *Problem) {
+	r := caller.original
 	query, err := url.ParseQuery(r.URL.RawQuery)
 	switch {
 	case err != nil:
@@ -77,9 +79,12 @@ func parseDownload(r *http.Request, name string) (download, *Problem) {
 	case r.Method == http.MethodGet && name == "/list":
 		return listDownload(query)
 	case r.Method == http.MethodGet && name == "/event-log":
-		return eventLogDownload(query)
+		return eventLogDownload(caller, query)
+	case r.Method == http.MethodGet && name == "/analyzed-instances":
+		return analyzedInstancesDownload(caller, query)
 	}
-	return download{}, problemf(http.StatusNotFound, TitleNotFound, "expected GET …/list or GET …/event-log")
+	return download{}, problemf(http.StatusNotFound, TitleNotFound,
+		"expected GET …/list, …/event-log or …/analyzed-instances")
 }
 
 func invalidParameter(name, reason string) *Problem {
@@ -89,7 +94,7 @@ func invalidParameter(name, reason string) *Problem {
 // checkParameters rejects unknown and repeated parameters, because ignoring a filter would export too much. names
 // lists the parameters that a download has besides the common ones.
 func checkParameters(query url.Values, names ...string) *Problem {
-	names = append(names, "filter", "tenant", "variable")
+	names = append(names, "tenant", "variable")
 	for name, values := range query {
 		if !slices.Contains(names, name) {
 			return invalidParameter(name, "is unknown; expected one of "+strings.Join(names, ", "))
@@ -114,9 +119,9 @@ func decodeParameter(query url.Values, name string, into any) *Problem {
 	return nil
 }
 
-func eventLogDownload(query url.Values) (download, *Problem) {
+func eventLogDownload(caller callerAPI, query url.Values) (download, *Problem) {
 	var filter map[string]any
-	problem := cmp.Or(checkParameters(query, "process", "format"), decodeParameter(query, "filter", &filter))
+	problem := cmp.Or(checkParameters(query, "process", "format", "filter"), decodeParameter(query, "filter", &filter))
 	if problem != nil {
 		return download{}, problem
 	}
@@ -131,7 +136,7 @@ func eventLogDownload(query url.Values) (download, *Problem) {
 	log := dataexport.EventLog{Filter: filter, Variables: query["variable"]}
 	switch query.Get("format") {
 	case "csv":
-		return download{process + "-events.csv", csvContentType, log.WriteCSV}, nil
+		return download{process + "-events.csv", csvContentType, log.WriteCSV}, caller.checkProcess(process)
 	case "xes":
 		write := func(ctx context.Context, api dataexport.API, w io.Writer) error {
 			compressed := gzip.NewWriter(w)
@@ -140,7 +145,7 @@ func eventLogDownload(query url.Values) (download, *Problem) {
 			}
 			return compressed.Close()
 		}
-		return download{process + ".xes.gz", "application/gzip", write}, nil
+		return download{process + ".xes.gz", "application/gzip", write}, caller.checkProcess(process)
 	}
 	return download{}, invalidParameter("format", "must be csv or xes")
 }
@@ -156,7 +161,7 @@ func listDownload(query url.Values) (download, *Problem) {
 	}
 	i := slices.IndexFunc(contract.Operations[:], func(op contract.Operation) bool { return op.ID == id })
 	segments, parameters := strings.Split(contract.Operations[i].Path, "/"), url.Values{"like": query["like"]}
-	names := []string{"operation", "sort", "like", "truncateValues"} // an export always has full values
+	names := []string{"operation", "filter", "sort", "like", "truncateValues"} // an export always has full values
 	for n, segment := range segments {
 		if name := strings.Trim(segment, "{}"); name != segment {
 			names = append(names, name)
@@ -179,6 +184,29 @@ type callerAPI struct {
 	api      *API
 	original *http.Request
 	handler  http.Handler
+}
+
+func (c callerAPI) tenant() string {
+	return cmp.Or(c.original.URL.Query().Get("tenant"), c.original.Header.Get(tenantHeader))
+}
+
+// checkProcess returns the same problem for an unknown process as for one whose instances the caller may not read.
+func (c callerAPI) checkProcess(id string) *Problem {
+	principal, problem := c.api.requireCaller(c.original)
+	if problem != nil {
+		return problem
+	}
+	canRead := false
+	ctx, cancel, err := c.api.awaitReadModel(c.original.Context())
+	if err == nil {
+		defer cancel()
+		canRead, err = c.api.viewFor(principal, c.tenant()).CanReadProcess(ctx, id)
+	}
+	if err == nil && !canRead {
+		return problemf(http.StatusNotFound, TitleNotFound,
+			"the process %q does not exist, or you lack permission to read its instances", id)
+	}
+	return consoleQueryProblem(err)
 }
 
 func (c callerAPI) call(ctx context.Context, method, path string, body any) (json.RawMessage, error) {
@@ -213,7 +241,7 @@ func (c callerAPI) send(ctx context.Context, method, path string, body any) (res
 	}
 	r.Host, r.RemoteAddr, r.TLS = c.original.Host, c.original.RemoteAddr, c.original.TLS
 	r.Header = http.Header{"Content-Type": {"application/json"}, "Authorization": c.original.Header["Authorization"]}
-	r.Header.Set(tenantHeader, cmp.Or(c.original.URL.Query().Get("tenant"), c.original.Header.Get(tenantHeader)))
+	r.Header.Set(tenantHeader, c.tenant())
 	return response, response.Record(c.handler, r)
 }
 

@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"encoding/xml"
 	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"net/url"
 	"slices"
@@ -146,7 +147,10 @@ func TestOnlySearchesCanBeDownloaded(t *testing.T) {
 		}
 	}
 	s := open(t, cluster.Options{}, APIOptions{})
+	s.deployFiles("review.bpmn", strings.Replace(reviewProcess, `"review"`, `"p"`, 1))
 	for path, want := range map[string]string{
+		"/analyzed-instances":                                  "must have a selection",
+		`/analyzed-instances?request={"selection":{}}`:         "process",
 		"/list?operation=createUser":                           "must be a search",
 		"/list?operation=searchUsersForGroup":                  "groupId",
 		`/list?operation=searchJobs&filter={"colour":1}`:       "colour",
@@ -161,5 +165,47 @@ func TestOnlySearchesCanBeDownloaded(t *testing.T) {
 		if got := s.download(path); got.Code != 400 || !strings.Contains(got.Body.String(), want) {
 			t.Errorf("%s: %d %s", path, got.Code, got.Body)
 		}
+	}
+}
+
+func TestAnalyzedInstancesAreExportedSlowestFirst(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deployFiles("review.bpmn", reviewProcess)
+	for _, millis := range []int64{3, 1, 6, 2, 5, 4} {
+		s.must("PUT", "/clock", fmt.Sprintf(`{"timestamp":%d}`, 1e12-millis))
+		key := s.start("review", fmt.Sprintf(`{"n":%d}`, millis))
+		s.must("PUT", "/clock", `{"timestamp":1000000000000}`)
+		s.must("POST", "/process-instances/"+key+"/cancellation", `{}`)
+	}
+	const request = `{"process":"review","bounds":[0,2000000000000],"selection":{"duration":{"from":2}},"pageSize":2}`
+	got := s.downloadCSV("/analyzed-instances?variable=n&request="+request, "variable:n")
+	if fmt.Sprint(got) != "[6 5 4 3 2]" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestDownloadsSkipOnlyDeletedVariables(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deployFiles("review.bpmn", reviewProcess)
+	api := NewAPI(s.cluster, APIOptions{})
+	handler := New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate})
+	for _, path := range []string{"/list?operation=searchVariables", "/list?operation=searchProcessInstances&variable=n",
+		"/event-log?process=review&format=csv&variable=n", "/event-log?process=review&format=xes"} {
+		key := s.start("review", `{"n":"`+strings.Repeat("x", 20_000)+`"}`)
+		s.must("POST", "/process-instances/"+key+"/cancellation", `{}`)
+		expectStatus := func(want int, getVariable http.HandlerFunc) {
+			mux, response := http.NewServeMux(), httptest.NewRecorder()
+			mux.Handle("/", handler)
+			mux.Handle("GET /v2/variables/", getVariable)
+			Downloads(api, "/export", mux).ServeHTTP(response, httptest.NewRequest("GET", "/export"+path, nil))
+			if response.Code != want || strings.Contains(response.Body.String(), "xxxxxxxx") {
+				t.Errorf("%s: %d %.300s", path, response.Code, response.Body)
+			}
+		}
+		expectStatus(500, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(500) })
+		expectStatus(200, func(w http.ResponseWriter, r *http.Request) {
+			s.must("POST", "/process-instances/"+key+"/deletion", `{}`)
+			handler.ServeHTTP(w, r)
+		})
 	}
 }

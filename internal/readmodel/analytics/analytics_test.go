@@ -99,3 +99,25 @@ func TestCorruptRollupsDoNotPanic(t *testing.T) {
 		t.Error("a truncated rollup was accepted")
 	}
 }
+
+func TestDriversDropTheLargestVariablesAtTheMemoryLimit(t *testing.T) {
+	const variables, rollups = 20, 101 // each value gets 2,020 durations, and therefore a histogram
+	rollup, _ := Decode(encodeRollup(1000, func(b *Builder, key int64) {
+		b.AddFact(key, Label{ID: "slow", Value: fmt.Sprint(key > 900)})
+		for n := range variables {
+			b.AddFact(key, Label{ID: fmt.Sprint(n), Value: fmt.Sprint(key % maxDistinctValues)})
+		}
+	}))
+	a := NewAnalyzer(Options{Bounds: []int64{0, day}})
+	for range rollups {
+		expectJSON(t, "[null]", a.Add(rollup, func(*Instance) bool { return true }))
+	}
+	perValue, kept := a.drivers.variables["0"]["0"].completed.byteSize(), len(a.drivers.variables)-1
+	t.Logf("a value uses %d bytes", perValue)
+	if kept*maxDistinctValues*perValue > maxDriverBytes {
+		t.Errorf("%d variables were kept", kept)
+	}
+	r := a.Report()
+	first := r.Outcomes[0].Drivers[0]
+	expectJSON(t, `[true,"slow",10100]`, r.Truncated["variables"], first.Name, first.Completed.Count)
+}

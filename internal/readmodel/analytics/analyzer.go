@@ -94,6 +94,7 @@ func (a *Analyzer) Add(r *Rollup, matches func(*Instance) bool) error {
 		a.flushPaths()
 	}
 	a.drivers.drop(r.droppedVariables...)
+	defer a.drivers.limitMemory()
 	paths, facts := make([]*pathTotal, len(r.paths)), make([]factTotal, len(r.labels))
 	return r.each(func(i *Instance) (err error) {
 		if !matches(i) {

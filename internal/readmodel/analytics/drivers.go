@@ -12,8 +12,9 @@ const MaxValueLength = 100
 const (
 	maxDistinctValues = 50 // a variable with more is an ID or a measurement, not a category
 	maxVariables      = 200
-	minInstances      = 30 // that have a value
-	minScore          = 3  // standard deviations, which chance exceeds for about one value in 700
+	maxDriverBytes    = 32 << 20 // of durations; 200 variables with 50 histograms each would need over 500 MB
+	minInstances      = 30       // that have a value
+	minScore          = 3        // standard deviations, which chance exceeds for about one value in 700
 	reportedDrivers   = 10
 )
 
@@ -76,6 +77,28 @@ func (d *drivers) drop(names ...string) {
 	for _, name := range names {
 		d.isDropped[name] = true
 		delete(d.variables, name)
+	}
+}
+
+// limitMemory drops the variables that use the most memory until the rest fit into maxDriverBytes. The figures of the
+// remaining variables stay complete.
+func (d *drivers) limitMemory() {
+	for {
+		total, largestSize, largest := 0, 0, ""
+		for name, values := range d.variables {
+			size := 0
+			for _, value := range values {
+				size += value.completed.byteSize()
+			}
+			if total += size; size > largestSize || size == largestSize && name > largest {
+				largestSize, largest = size, name
+			}
+		}
+		if total <= maxDriverBytes {
+			return
+		}
+		d.drop(largest)
+		d.isTruncated = true
 	}
 }
 

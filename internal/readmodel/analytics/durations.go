@@ -2,6 +2,7 @@ package analytics
 
 import (
 	"encoding/json"
+	"fmt"
 	"math"
 	"slices"
 
@@ -52,6 +53,15 @@ func (d *Durations) flush() {
 		_ = d.histogram.RecordValue(v) // fails only outside of the range
 	}
 	d.exact = d.exact[:0]
+}
+
+// byteSize returns the memory that the recorded values use.
+func (d *Durations) byteSize() int {
+	size := 8 * cap(d.exact)
+	if d.histogram != nil {
+		size += d.histogram.ByteSize()
+	}
+	return size
 }
 
 // buckets returns the non-empty ranges of values in ascending order.
@@ -162,3 +172,10 @@ type Range struct {
 }
 
 func (r Range) contains(value int64) bool { return value >= r.From && (value < r.To || r.To == 0) }
+
+func (r Range) validate() error {
+	if r.From < 0 || r.To != 0 && r.To <= r.From {
+		return fmt.Errorf("has the range from %d to %d, but expected 0 <= from < to", r.From, r.To)
+	}
+	return nil
+}

@@ -27,8 +27,11 @@ type Selection struct {
 var factKinds = [factKindCount]string{VariableFact: "variable", TaskFact: "task", GroupFact: "group",
 	AssigneeFact: "assignee", IncidentFact: "incident", EvaluationFact: "decision", RuleFact: "rule"}
 
-// PageSize is the number of instances that a Finder returns.
-const PageSize = 100
+// The default and the limit of Options.PageSize. Each page reads all rollups, so an export needs large pages.
+const (
+	DefaultPageSize = 100
+	MaxPageSize     = 50_000
+)
 
 // Match is a selected instance, and a position in the order from slowest to fastest.
 type Match struct {
@@ -60,6 +63,10 @@ func NewFinder(o Options, s Selection, after *Match) (*Finder, error) {
 	if s.Fact != "" && !slices.Contains(factKinds[:], s.Fact) {
 		return nil, fmt.Errorf("has the fact %q, but expected one of %v", s.Fact, factKinds)
 	}
+	if err := s.Duration.validate(); err != nil {
+		return nil, err
+	}
+	o.PageSize = cmp.Or(o.PageSize, DefaultPageSize)
 	return &Finder{options: o, selection: s, after: after, page: Page{Items: []Match{}}}, nil
 }
 
@@ -106,8 +113,8 @@ func (f *Finder) add(m Match) {
 	if f.after != nil && compareMatches(m, *f.after) <= 0 || f.last != nil && compareMatches(m, *f.last) > 0 {
 		return
 	}
-	if f.page.Items = append(f.page.Items, m); len(f.page.Items) == 2*PageSize {
-		last := f.Page().Items[PageSize-1]
+	if f.page.Items = append(f.page.Items, m); len(f.page.Items) == 2*f.options.PageSize {
+		last := f.Page().Items[f.options.PageSize-1]
 		f.last = &last
 	}
 }
@@ -115,6 +122,6 @@ func (f *Finder) add(m Match) {
 // Page returns the page for the instances that were added so far.
 func (f *Finder) Page() Page {
 	slices.SortFunc(f.page.Items, compareMatches)
-	f.page.Items = f.page.Items[:min(len(f.page.Items), PageSize)]
+	f.page.Items = f.page.Items[:min(len(f.page.Items), f.options.PageSize)]
 	return f.page
 }

@@ -16,6 +16,8 @@ type Options struct {
 	Target int64 `json:"target"`
 	// Duration restricts the finished instances. It does not affect the volume of work.
 	Duration Range `json:"duration"`
+	// PageSize is the number of instances that a Finder returns. 0 means DefaultPageSize.
+	PageSize int `json:"pageSize"`
 
 	Now           int64                `json:"-"`
 	ShowTasks     bool                 `json:"-"`
@@ -23,17 +25,23 @@ type Options struct {
 	ShowDecision  func(id string) bool `json:"-"`
 }
 
-// CheckBounds returns an error unless Bounds is valid.
-func (o *Options) CheckBounds() error {
+// Validate returns the JSON name of the first invalid field, and the reason.
+func (o *Options) Validate() (field string, err error) {
 	if n := len(o.Bounds); n < 2 || n > maxIntervals+1 {
-		return fmt.Errorf("has %d times, but must have from 2 to %d", n, maxIntervals+1)
+		return "bounds", fmt.Errorf("has %d times, but must have from 2 to %d", n, maxIntervals+1)
 	}
 	for n, bound := range o.Bounds {
 		if bound < 0 || n > 0 && bound <= o.Bounds[n-1] {
-			return errors.New("must be ascending Unix times in milliseconds")
+			return "bounds", errors.New("must be ascending Unix times in milliseconds")
 		}
 	}
-	return nil
+	if o.Target < 0 {
+		return "target", fmt.Errorf("is %d, but must not be negative", o.Target)
+	}
+	if o.PageSize < 0 || o.PageSize > MaxPageSize {
+		return "pageSize", fmt.Errorf("is %d, but must be from 1 to %d", o.PageSize, MaxPageSize)
+	}
+	return "duration", o.Duration.validate()
 }
 
 // Period returns the range from the first to the last bound.

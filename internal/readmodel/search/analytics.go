@@ -52,6 +52,20 @@ func (st Statistics) AnalyzedInstances(
 	return finder.Page(), err
 }
 
+// CanReadProcess reports whether the caller may read the instances of a process, and can see one of its definitions or
+// instances. Instances can outlive their definition.
+func (v *View) CanReadProcess(ctx context.Context, processID string) (bool, error) {
+	if !v.access.Permissions[ReadProcessInstance].Has(processID) {
+		return false, nil
+	}
+	q := withCondition(Query{Page: Page{CountOnly: true}}, "processDefinitionId", Eq, processID)
+	if definitions, err := v.ProcessDefinitions(ctx, q); err != nil || definitions.Total > 0 {
+		return err == nil, err
+	}
+	instances, err := v.ProcessInstances(ctx, q)
+	return instances.Total > 0, err
+}
+
 // prepareAnalysis validates the options, applies the caller's permissions to them, and limits q to a process.
 func (st Statistics) prepareAnalysis(processID string, q *Query, o *analytics.Options) error {
 	permissions := st.view.access.Permissions
@@ -61,8 +75,8 @@ func (st Statistics) prepareAnalysis(processID string, q *Query, o *analytics.Op
 	if !permissions[ReadProcessInstance].Has(processID) {
 		return &ForbiddenError{ReadProcessInstance, processID}
 	}
-	if err := o.CheckBounds(); err != nil {
-		return &FieldError{"bounds", err.Error()}
+	if field, err := o.Validate(); err != nil {
+		return &FieldError{field, err.Error()}
 	}
 	o.ShowTasks, o.ShowDecision = permissions[ReadUserTask].Has(processID), permissions[ReadDecisionInstance].Has
 	*q = withCondition(*q, "processDefinitionId", Eq, processID)
@@ -104,13 +118,27 @@ func whereInstances(v *View, q Query) (statement, error) {
 	return where.statement(), err
 }
 
-// selectKeys returns the column k of a SELECT without its WHERE clause, which it derives from q.
-func (s instanceScan) selectKeys(selectFrom string, q Query) ([]int64, error) {
-	where, err := whereInstances(s.view, q)
+// maxFilteredInstances limits the keys that a request holds for a filter that rollups cannot evaluate.
+const maxFilteredInstances = 2_000_000
+
+// finishedKeys returns the sorted keys of the matching finished instances that overlap a period. It returns a
+// FieldError if there are more than limit.
+func (s instanceScan) finishedKeys(period analytics.Range, limit int) ([]int64, error) {
+	where, err := whereInstances(s.view, s.query)
 	if err != nil {
 		return nil, err
 	}
-	return s.keys(concat(selectFrom, where))
+	// An instance can end before it starts if the clock is set back.
+	query := concat("SELECT k FROM (SELECT t.key AS k, +t.started_at AS s, +t.ended_at AS e FROM process_instance t",
+		where, ") m WHERE e IS NOT NULL AND (e >= ? OR s >= ?) AND (s < ? OR e < ?) LIMIT ?")
+	query.args = append(query.args, period.From, period.From, period.To, period.To, limit+1)
+	keys, err := s.keys(query)
+	if len(keys) > limit {
+		return nil, &FieldError{"filter",
+			fmt.Sprintf("matches more than %d finished instances; add a condition or choose a shorter period", limit)}
+	}
+	slices.Sort(keys)
+	return keys, err
 }
 
 func isOnDefinition(c Condition) bool {
@@ -123,19 +151,22 @@ type instancePredicate = func(*analytics.Instance) bool
 // eachRollup calls visit for the rollups that the caller may read, with the test for the remaining conditions.
 func (s instanceScan) eachRollup(period analytics.Range, visit func(*analytics.Rollup, instancePredicate) error) error {
 	onDefinition, rest := splitConditions(s.query.Conditions, isOnDefinition)
-	definitions, err := s.selectKeys("SELECT t.definition AS k FROM (SELECT id AS definition, process FROM definition) t",
-		Query{Conditions: onDefinition})
+	where, err := whereInstances(s.view, Query{Conditions: onDefinition})
+	if err != nil {
+		return err
+	}
+	definitions, err := s.keys(
+		concat("SELECT t.definition AS k FROM (SELECT id AS definition, process FROM definition) t", where))
 	if err != nil {
 		return err
 	}
 	onElement, rest := splitConditions(rest, func(c Condition) bool { return c.Field == "elementId" && isEquality(c) })
 	matches := predicateFor(rest)
 	if matches == nil || len(s.query.Or) > 0 || len(onElement) > 1 {
-		keys, err := s.selectKeys("SELECT t.key AS k FROM process_instance t", s.query)
+		keys, err := s.finishedKeys(period, maxFilteredInstances)
 		if err != nil {
 			return err
 		}
-		slices.Sort(keys)
 		matches = func(i *analytics.Instance) bool {
 			_, found := slices.BinarySearch(keys, i.Key)
 			return found

@@ -144,7 +144,7 @@ func TestAnalytics(t *testing.T) {
 				for _, m := range page.Items {
 					got, after = append(got, m.Duration), &m
 				}
-				isFull = len(page.Items) == analytics.PageSize
+				isFull = len(page.Items) == analytics.DefaultPageSize
 			}
 			expect(t, want)(got, nil)
 		}
@@ -234,4 +234,22 @@ func TestRollupsAfterUpgradeAndRebuild(t *testing.T) {
 	_, err = store.Rebuild(t.Context(), []projection.Partition{{Number: 1, Position: 1, LastKey: claims[5].Key - 1,
 		EmitState: func(func([]record.Record) error) error { return nil }}})
 	expect(t, int64(5))(analyze(t, v, Query{}, o).Completed.Count, err)
+}
+
+func TestAnalyticsLimitsTheKeysOfAFilter(t *testing.T) {
+	claims, o := newClaims(100), claimDays(5, 10)
+	v, period := project(t, claimRecords(claims)...), o.Period()
+	var want []int64
+	for _, c := range claims {
+		if c.EndedAt >= period.From && c.StartedAt < period.To {
+			want = append(want, c.Key)
+		}
+	}
+	requireNoError(t, v.Statistics().scanInstances(t.Context(), Query{}, func(s instanceScan) error {
+		expect(t, want)(s.finishedKeys(period, len(want)))
+		if _, err := s.finishedKeys(period, len(want)-1); !errors.As(err, new(*FieldError)) {
+			t.Errorf("above the limit: %v", err)
+		}
+		return nil
+	}))
 }
