@@ -11,12 +11,13 @@ import { startLiveUpdates } from './api/live-updates'
 import { queryClient } from './api/query'
 import { loadServerInfo } from './api/server-info'
 import { App } from './app'
+import { useRouterLocation, useRouterSearch } from './lib/router-location'
 
 await loadServerInfo()
 startLiveUpdates()
 createRoot(document.getElementById('app')!).render(
   <QueryClientProvider client={queryClient}>
-    <Router base={basePath}>
+    <Router base={basePath} hook={useRouterLocation} searchHook={useRouterSearch}>
       <App />
     </Router>
   </QueryClientProvider>,

@@ -14,13 +14,15 @@ const s = setUpConsole(
   ...withLogin,
   '--analytics-by-assignee',
   '--history-retention=7d',
+  '--process-retention=heartbeat=2d,contract=off',
 )
 const { button, start, taskOf } = helpers(s)
 
 test('analytics shows the retention limit, and assignees to users who may read tasks', async () => {
   await s.logIn('admin')
   await s.open('/analytics/review')
-  await s.page.getByText(/History retention \(7 d\).*This period is incomplete/).waitFor()
+  await s.page.getByText(/History retention \(7 d\) removes directly started.*This period may be incomplete/).waitFor()
+  await s.page.getByText('retention of their root process, which can be as short as 2 d.').waitFor()
   await button('Assignee').click()
   await s.page.getByRole('cell', { name: 'ada' }).waitFor()
   await s.logIn('analyst')

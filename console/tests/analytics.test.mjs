@@ -56,6 +56,7 @@ test('versions, variable values and periods can be compared', async () => {
     const { length } = await completed({ processDefinitionVersion })
     await expectInstances(tile('Completed', length).first(), length)
   }
+  await panel('Variants').getByText('Over 200? No (another version').waitFor()
   await menu('Compare with').selectOption('variable')
   await field('Variable value').fill('region is south')
   await field('Variable value').press('Enter')
@@ -117,5 +118,56 @@ test('loading, empty, invalid, failed and forbidden data is never shown as figur
     await s.open(path)
     await s.page.getByText(text).waitFor()
     assert.equal(await field('Key figures').count(), 0)
+  }
+})
+
+test('a partly loaded list of finished instances exports all of them', async () => {
+  const { length } = await completed()
+  assert.ok(length > 100)
+  await s.open(path)
+  await tile('Completed', length).click()
+  await s.page.getByRole('dialog').getByRole('button', { name: 'CSV' }).click()
+  await field('Variables to add as columns').press('Escape') // leaves the list open
+  await s.page.getByRole('dialog').getByRole('button', { name: 'CSV' }).click()
+  const [download] = await Promise.all([s.page.waitForEvent('download'), button('Export', true).click()])
+  assert.equal(readFileSync(await download.path(), 'utf8').match(/,COMPLETED\b/g).length, length)
+})
+
+test('rules without hits are listed', async () => {
+  const [{ processInstanceKey }] = await completed({ processDefinitionId: 'loan-application' })
+  await s.open(`/analytics/loan-application?period=90d&compare=none&key=${processInstanceKey}`)
+  await panel('Decision rules')
+    .getByRole('row', { name: /riskClass-\d 0 0 %/ })
+    .nth(1)
+    .waitFor()
+  assert.equal(
+    await panel('Decision rules')
+      .getByText(/^riskClass-/)
+      .count(),
+    3,
+  )
+})
+
+test('a comparison includes rows that only the baseline has, and says where it does not apply', async () => {
+  await s.open('/analytics/loan-application?period=90d&version=99&compare=version:1')
+  for (const name of ['Open incidents', 'Variants', 'User tasks', 'Decision rules'])
+    await panel(name)
+      .getByRole('cell', { name: /^0 vs [1-9]/ })
+      .first()
+      .waitFor()
+  await s.open('/analytics/expense-report?period=14d')
+  await panel('Drivers').getByText('The comparison does not apply').waitFor()
+  await panel('Open incidents').getByText('not compared with the previous period').waitFor()
+})
+
+test('percent signs in a route are decoded once', async () => {
+  s.allowStatus(400) // these are not valid process IDs
+  for (const [route, id] of [
+    ['analytics/%25', '%'],
+    ['analytics/%E0', '%E0'],
+    ['processes/%2541', '%41'],
+  ]) {
+    await s.open(`/${route}`)
+    await s.page.getByText(`Process ${id} not found.`).waitFor()
   }
 })

@@ -1,6 +1,7 @@
 // The types mirror internal/readmodel/analytics. All times and durations are in milliseconds.
 
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
+import { withBasePath } from '../lib/base-path'
 import type { DurationRange } from '../lib/duration'
 import { toJson } from '../lib/json'
 import { callApi, getConsoleJson, type Schemas } from './client'
@@ -39,6 +40,7 @@ export interface TaskTimes {
 export interface Report {
   now: number
   retention: number // 0 means forever
+  rootRetentions: number[] // all that can apply to a called instance, ascending
   started: number
   active: number
   intervals: Interval[]
@@ -113,8 +115,9 @@ export type SelectedInstance = Match & Partial<Schemas['ProcessInstanceResult']>
 
 // useSelectedInstances lists the instances behind a number of a report, slowest first.
 export function useSelectedInstances(request: ReportRequest, selection: Selection): List<SelectedInstance> {
+  const tenant = useTenant()
   const query = useInfiniteQuery({
-    queryKey: ['once', path, request, selection, useTenant()],
+    queryKey: ['once', path, request, selection, tenant],
     queryFn: async ({ pageParam: after, signal }) => {
       const body = { ...request, selection, after }
       const page = await getConsoleJson<{ items: Match[]; total: number }>(path, signal, body)
@@ -131,6 +134,7 @@ export function useSelectedInstances(request: ReportRequest, selection: Selectio
     getNextPageParam: (last) => last.items.at(pageSize - 1),
     gcTime: 0,
   })
+  const csvParams = new URLSearchParams({ request: toJson({ ...request, selection }), tenant })
   const pages = query.data?.pages
   return {
     id: toJson([request, selection]),
@@ -140,6 +144,7 @@ export function useSelectedInstances(request: ReportRequest, selection: Selectio
     data: pages && { totalItems: pages[0].total },
     error: query.error,
     refetch: query.refetch,
+    csvUrl: withBasePath(`/console/export/analyzed-instances?${csvParams}`),
     hasNextPage: query.hasNextPage,
     loadNextPage: () => void (query.isFetchingNextPage || query.fetchNextPage()),
   }

@@ -1,4 +1,6 @@
+import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
+import { callApi } from './client'
 import { useApi } from './query'
 
 // DecisionLogic is a parsed DMN decision: a decision table or a literal expression.
@@ -124,3 +126,20 @@ export function useDecisionLogic(definition?: string, id?: string) {
   const logic = useMemo(() => (data && id ? parseDecision(data as unknown as string, id) : undefined), [data, id])
   return { data: logic, error, refetch }
 }
+
+async function fetchLatestRules(decisionDefinitionId: string, tenantId: string, signal: AbortSignal) {
+  const filter = { decisionDefinitionId, tenantId, isLatestVersion: true }
+  const [latest] = (await callApi('searchDecisionDefinitions', { body: { filter } }, signal)).items
+  if (!latest) return undefined
+  const path = { decisionDefinitionKey: latest.decisionDefinitionKey }
+  const xml = await callApi('getDecisionDefinitionXML', { path }, signal)
+  return parseDecision(xml as unknown as string, decisionDefinitionId)?.rules
+}
+
+// useLatestRules loads the rules of each decision's latest version, or undefined for a deleted or unreadable decision.
+export const useLatestRules = (ids: string[], tenantId: string) =>
+  useQuery({
+    queryKey: ['once', 'latest rules', ids, tenantId],
+    queryFn: ({ signal }) => Promise.all(ids.map((id) => fetchLatestRules(id, tenantId, signal))),
+    gcTime: 0,
+  })

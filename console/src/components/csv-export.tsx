@@ -37,7 +37,12 @@ export function CsvExport({ name, list: { items, csvUrl, hasNextPage }, offersVa
           onSubmit={downloadWithVariables}
           onClose={() => setChoosing(false)}
         >
-          <InputField label="Variables to add as columns" name="variables" placeholder="region, amount" />
+          <InputField
+            label="Variables to add as columns"
+            name="variables"
+            placeholder="region, amount"
+            required={false}
+          />
         </FormDialog>
       )}
     </>

@@ -21,6 +21,7 @@ export function Dialog({ title, onClose, children, wide }: DialogProps) {
       className={wide ? 'dialog wide' : 'dialog'}
       aria-label={title}
       onCancel={(e) => {
+        e.stopPropagation() // React would also pass the event to an enclosing dialog
         e.preventDefault()
         onClose()
       }}

@@ -11,7 +11,7 @@ export type UrlChange = Record<string, string | string[] | undefined>
 // the function shows an error and returns false.
 export function useUrlState(): [URLSearchParams, (change: UrlChange) => boolean] {
   const [pathname, navigate] = useLocation()
-  useSearch() // only subscribes: its result is partly decoded, which corrupts values that contain "%"
+  useSearch() // subscribes to changes
   const update = (change: UrlChange) => {
     const params = new URLSearchParams(location.search)
     for (const [name, values = []] of Object.entries(change)) {

@@ -4,7 +4,7 @@ import { sum } from '../../api/series'
 import { type Badge, Diagram, ModelStatus } from '../../components/diagram'
 import { useUrlState } from '../../lib/url-state'
 import { heatClass } from '../processes/heatmap'
-import { type Analysis, formats, type Metric, MetricTable, ratio } from './metrics'
+import { type Analysis, formats, type Metric, MetricTable, ratio, union } from './metrics'
 import { Panel, useChoice } from './panel'
 
 const ran = (element: string) => ({ element })
@@ -13,7 +13,7 @@ const elementMetrics: Metric<string>[] = [
   { name: 'Total time', unit: 'duration', value: (r, id) => r.elements[id]?.completed.total, subset: ran },
   { name: 'Median', unit: 'duration', value: (r, id) => r.elements[id]?.completed.p50, subset: ran },
   { name: 'p90', unit: 'duration', value: (r, id) => r.elements[id]?.completed.p90, subset: ran },
-  { name: 'Count', unit: 'count', value: (r, id) => r.elements[id]?.executions, subset: ran },
+  { name: 'Count', unit: 'count', value: (r, id) => r.elements[id]?.executions ?? 0, subset: ran },
   {
     name: 'Rework',
     unit: 'count',
@@ -43,7 +43,9 @@ const branchShare = (r: Report, flow: SequenceFlow) =>
 function heatmap(report: Report, model: Model, metric: Metric<string>) {
   const markers: Record<string, string> = {}
   const badges: Badge[] = []
-  const values = Object.keys(report.elements).map((id) => [id, metric.value(report, id) ?? 0] as const)
+  const values = Object.keys(report.elements)
+    .filter((id) => id in model.types)
+    .map((id) => [id, metric.value(report, id) ?? 0] as const)
   const max = Math.max(1, ...values.map(([, value]) => value))
   for (const [elementId, value] of values) {
     markers[elementId] = heatClass(value, max)
@@ -62,6 +64,8 @@ function highlight(model: Model, flows: string[]) {
   return { markers: Object.fromEntries(ids.map((id) => [id, taken.has(id) ? 'visited' : 'unvisited'])) }
 }
 
+export const variantsOf = ({ report, baseline }: Analysis) => union(report.variants, baseline?.variants, (v) => v.id)
+
 export const diagramId = 'analytics-diagram'
 
 // Bottlenecks shows the figures of each element on the diagram and in a table. A selected variant replaces the heatmap.
@@ -75,7 +79,8 @@ export function Bottlenecks({ definition, ...analysis }: Analysis & { definition
   )
   const [table, tableButtons] = useChoice('rows', 'Rows of the table', ['Elements', 'Gateway flows'])
   const metric = elementMetrics.find((m) => m.name === chosen)!
-  const variant = report.variants.find((v) => v.id === params.get('variant'))
+  const variants = variantsOf(analysis)
+  const variant = variants.find((v) => v.id === params.get('variant'))
   const valueAt = (id: string) => metric.value(report, id) ?? 0
   const took = (flow: SequenceFlow) => ({ flow: flow.id })
   const showHeatmap = (
@@ -83,7 +88,7 @@ export function Bottlenecks({ definition, ...analysis }: Analysis & { definition
       Show heatmap
     </button>
   )
-  const subject = variant ? `Variant ${report.variants.indexOf(variant) + 1}` : 'Instances that finished in the period'
+  const subject = variant ? `Variant ${variants.indexOf(variant) + 1}` : 'Instances that finished in the period'
   return (
     <Panel
       isWide

@@ -4,7 +4,7 @@ import { formatCount, formatDay, formatDuration, formatTime } from '../../lib/fo
 import { useUrlState } from '../../lib/url-state'
 import { Chart, type ChartProps, type Style } from './chart'
 import type { Subset } from './instances'
-import { type Analysis, type Metric, MetricTable } from './metrics'
+import { type Analysis, forPresent, type Metric, MetricTable } from './metrics'
 import { Panel, useChoice } from './panel'
 import { between, unfinished } from './requests'
 
@@ -151,9 +151,7 @@ function binRows({ report, baseline }: Analysis, key: 'ages' | 'histogram', subs
 }
 
 export function Ages(props: Analysis) {
-  // Ages refer to the present, so they are the same for all periods.
-  const isSamePeriod = props.baseline?.intervals[0].from === props.report.intervals[0].from
-  const analysis = isSamePeriod ? props : { ...props, baseline: undefined }
+  const analysis = forPresent(props)
   const subset = ({ from, to }: Bin, { now }: Report) => ({
     filter: { ...unfinished, startDate: between(to ? now - to + 1 : 0, now - from + 1) },
   })

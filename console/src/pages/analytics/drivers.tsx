@@ -25,6 +25,7 @@ export function Drivers(analysis: Analysis) {
       Variable values that are unusually frequent in the{' '}
       <InstancesLink subset={outcome}>{plural(instances, 'instance')}</InstancesLink> that{' '}
       {endEvent ? `ended at ${elementName(model, endEvent)}` : `took at least ${formatDuration(report.slowFrom)}`}
+      {analysis.baseline && '. The comparison does not apply to drivers.'}
     </>
   )
   const menu = (

@@ -1,7 +1,7 @@
 import type { Report, Selection } from '../../api/analytics'
 import { elementName } from '../../api/process-model'
 import { formatEnum } from '../../lib/format'
-import { type Analysis, MetricTable } from './metrics'
+import { type Analysis, forPresent, MetricTable, union } from './metrics'
 import { Panel } from './panel'
 
 type Cause = Report['incidents'][number]
@@ -16,7 +16,7 @@ export const ResolvedIncidents = (analysis: Analysis) => (
       analysis={analysis}
       noun="cause"
       empty="These instances had no incidents."
-      rows={analysis.report.incidents}
+      rows={union(analysis.report.incidents, analysis.baseline?.incidents, (c) => `${c.errorType} ${c.elementId}`)}
       columns={[
         { header: 'Element', className: 'truncate', cell: (c) => elementName(analysis.model, c.elementId) },
         { header: 'Error type', cell: (c) => formatEnum(c.errorType) },
@@ -30,21 +30,25 @@ export const ResolvedIncidents = (analysis: Analysis) => (
   </Panel>
 )
 
-export function OpenIncidents(analysis: Analysis) {
+export function OpenIncidents(props: Analysis) {
+  const analysis = forPresent(props)
+  const limitation = props.baseline && !analysis.baseline ? ', so not compared with the previous period' : ''
   const counts = analysis.report.openIncidents
   return (
-    <Panel title="Open incidents" note="In the instances that are active now">
+    <Panel title="Open incidents" note={`In the instances that are active now${limitation}`}>
       <MetricTable
-        analysis={{ ...analysis, baseline: undefined }}
+        analysis={analysis}
         noun="affected element"
         empty="No incident is open."
-        rows={Object.keys(counts).sort((a, b) => counts[b] - counts[a])}
+        rows={Object.keys({ ...counts, ...analysis.baseline?.openIncidents }).sort(
+          (a, b) => (counts[b] ?? 0) - (counts[a] ?? 0),
+        )}
         columns={[{ header: 'Element', className: 'truncate', cell: (id) => elementName(analysis.model, id) }]}
         metrics={[
           {
             name: 'Incidents',
             unit: 'count',
-            value: (_, id) => counts[id],
+            value: (r, id) => r.openIncidents[id] ?? 0,
             subset: (elementId) => ({ filter: { elementId, hasElementInstanceIncident: true } }),
           },
         ]}

@@ -102,7 +102,7 @@ export default function Analytics({ params }: { params: { id: string } }) {
           <UserTasks {...analysis} />
           <ResolvedIncidents {...analysis} />
           <OpenIncidents {...analysis} />
-          <Rules {...analysis} />
+          <Rules {...analysis} tenantId={definition.tenantId} />
         </>
       )}
       <InstancesDialog requests={requests} model={model} />
@@ -133,9 +133,6 @@ function Downloads({ process, filter, bounds }: ReportRequest) {
 
 // Coverage says which instances the figures include, and which are missing.
 function Coverage({ report, baseline, requests }: { report: Report; baseline?: Report; requests: Requests }) {
-  const cutoff = report.now - report.retention
-  const isCut = (r?: Report) => r && cutoff > r.intervals[0].from
-  const incomplete = isCut(report) ? 'This period' : isCut(baseline) ? 'The previous period' : ''
   const truncated = Object.keys(report.truncated).filter((part) => report.truncated[part])
   return (
     <p className="analytics-coverage">
@@ -147,15 +144,36 @@ function Coverage({ report, baseline, requests }: { report: Report; baseline?: R
         </span>
       )}
       {requests.current?.duration && <span>The duration range does not apply to started and active instances.</span>}
-      {report.retention > 0 && (
-        <span className={incomplete && 'wait'}>
-          History retention ({formatDuration(report.retention)}) removes instances that finished before{' '}
-          {formatDateTime(cutoff)}.{incomplete && ` ${incomplete} is incomplete.`}
-        </span>
-      )}
+      <Retention report={report} baseline={baseline} />
       {truncated.length > 0 && (
         <span className="wait">There are too many {truncated.join(' and ')} to count them all. Narrow the filter.</span>
       )}
     </p>
+  )
+}
+
+// Retention says where history retention cuts off the data. A called instance has the retention of its root's process,
+// which cannot be determined once the instance is removed.
+function Retention({ report, baseline }: { report: Report; baseline?: Report }) {
+  const { now, retention, rootRetentions } = report
+  const dependsOnRoot = rootRetentions.length > 1
+  const isCut = (r?: Report) => r && now - retention > r.intervals[0].from
+  const incomplete = isCut(report) ? 'This period' : isCut(baseline) ? 'The previous period' : ''
+  return (
+    <>
+      {retention > 0 && (
+        <span className={incomplete && 'wait'}>
+          History retention ({formatDuration(retention)}) removes {dependsOnRoot && 'directly started '}instances that
+          finished before {formatDateTime(now - retention)}.
+          {incomplete && ` ${incomplete} ${dependsOnRoot ? 'may be' : 'is'} incomplete.`}
+        </span>
+      )}
+      {dependsOnRoot && (
+        <span>
+          Instances started by a call activity have the retention of their root process, which can be as short as{' '}
+          {formatDuration(rootRetentions.find((age) => age > 0)!)}.
+        </span>
+      )}
+    </>
   )
 }

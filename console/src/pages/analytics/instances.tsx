@@ -84,6 +84,7 @@ const FinishedInstances = ({ request, selection }: { request: ReportRequest; sel
   <DataList
     label="Finished instances"
     noun="instance"
+    exportsVariables
     summary=", slowest first"
     list={useSelectedInstances(request, selection)}
     rowKey={(i) => i.key}

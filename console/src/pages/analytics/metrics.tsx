@@ -18,6 +18,18 @@ export interface Analysis {
 
 export const ratio = (part?: number, whole?: number) => (part !== undefined && whole ? part / whole : undefined)
 
+// union returns the rows of a report, followed by those that only the baseline has.
+export function union<T>(rows: T[] = [], baselineRows: T[] = [], keyOf: (row: T) => string) {
+  const keys = new Set(rows.map(keyOf))
+  return [...rows, ...baselineRows.filter((row) => !keys.has(keyOf(row)))]
+}
+
+// forPresent drops a baseline of another period, for figures that refer to the present and so are the same in both.
+export const forPresent = (analysis: Analysis): Analysis =>
+  analysis.baseline?.intervals[0].from === analysis.report.intervals[0].from
+    ? analysis
+    : { ...analysis, baseline: undefined }
+
 // formatShare never rounds to 0 % or 100 %.
 const formatShare = (share: number) =>
   share > 0 && share < 0.001 ? '<0.1 %' : share < 1 && share > 0.999 ? '>99.9 %' : `${+(share * 100).toFixed(1)} %`

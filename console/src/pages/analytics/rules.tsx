@@ -1,20 +1,41 @@
 import type { Report, Selection } from '../../api/analytics'
-import { type Analysis, MetricTable, ratio } from './metrics'
+import { useLatestRules } from '../../api/decisions'
+import { type Analysis, MetricTable, ratio, union } from './metrics'
 import { Panel } from './panel'
 
-// Rules counts the hits of each rule in the decision tables that the instances evaluated.
-export function Rules(analysis: Analysis) {
-  const { decisions, hidden } = analysis.report
-  const rows = Object.entries(decisions).flatMap(([decision, { rules }]) =>
-    rules.map((rule) => ({ decision, ...rule })),
-  )
+// Rules counts the hits of each rule in the decision tables that the instances evaluated. The rules without hits come
+// from the latest version of each table in a tenant.
+export function Rules({ tenantId, ...analysis }: Analysis & { tenantId: string }) {
+  const { report, baseline } = analysis
+  const decisions = { ...baseline?.decisions, ...report.decisions }
+  const ids = Object.keys(decisions).sort()
+  const latest = useLatestRules(ids, tenantId)
+  const rows = ids.flatMap((decision, n) => {
+    const matched = union(
+      report.decisions[decision]?.rules,
+      baseline?.decisions[decision]?.rules,
+      (r) => `${r.index} ${r.id}`,
+    )
+    const unmatched = (latest.data?.[n] ?? [])
+      .map(({ id }, position) => ({ id, index: position + 1 }))
+      .filter(({ id, index }) => !matched.some((rule) => (id ? rule.id === id : rule.index === index)))
+    return [...matched, ...unmatched]
+      .sort((a, b) => a.index - b.index)
+      .map(({ id, index }) => ({ decision, id, index }))
+  })
+  const unavailable = ids.filter((_, n) => !latest.isPending && !latest.data?.[n])
+  const note = `Hits in the instances that finished in the period. ${
+    unavailable.length
+      ? `Rules without hits could not be loaded for ${unavailable.join(', ')}.`
+      : 'Rules without hits are those of the latest version.'
+  }`
   type Row = (typeof rows)[number]
   const hits = (r: Report, { decision, id, index }: Row) =>
     r.decisions[decision]?.rules.find((rule) => rule.id === id && rule.index === index)?.hits ?? 0
   const subset = ({ decision, id, index }: Row): Selection => ({ fact: 'rule', id: decision, value: id, index })
-  const forbidden = hidden.decisions && 'You do not have permission to see some decisions.'
+  const forbidden = report.hidden.decisions && 'You do not have permission to see some decisions.'
   return (
-    <Panel isWide title="Decision rules" note="Rules that matched in the instances that finished in the period">
+    <Panel isWide title="Decision rules" note={note}>
       <MetricTable
         analysis={analysis}
         noun="rule"

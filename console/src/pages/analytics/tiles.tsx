@@ -30,7 +30,7 @@ function tilesOf({ report, request: { target } }: Analysis): Tile[] {
     },
     {
       name: 'Active',
-      note: 'at the end of the period',
+      note: report.intervals.at(-1)!.to > report.now ? 'now' : 'at the end of the period',
       unit: 'count',
       value: (r) => r.active,
       subset: (_, r) => (r.intervals.at(-1)!.to > r.now ? { filter: unfinished } : undefined),

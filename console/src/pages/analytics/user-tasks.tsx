@@ -30,10 +30,15 @@ export function UserTasks(analysis: Analysis) {
         analysis={analysis}
         noun={fact}
         empty={`These instances have no completed user tasks${fact === 'task' ? '' : ` with any ${fact}`}.`}
-        rows={Object.keys(report[key])}
+        rows={Object.keys({ ...report[key], ...analysis.baseline?.[key] })}
         columns={[{ header, className: 'truncate', cell: (id) => (fact === 'task' ? elementName(model, id) : id) }]}
         metrics={[
-          { name: 'Completed', unit: 'count', value: (r, id) => r[key][id]?.count, subset },
+          {
+            name: 'Completed',
+            unit: 'count',
+            value: (r, id) => r[key][id]?.count ?? (r.truncated[key] ? undefined : 0),
+            subset,
+          },
           ...times('Unassigned', 'unassigned'),
           ...times('Assigned', 'assigned'),
           {
