@@ -9,25 +9,36 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// RetentionOf returns how long the finished root instances of a process are kept; 0 means forever. A called instance is
-// deleted with its root.
-func (c *Cluster) RetentionOf(processID string) time.Duration {
-	if age, exists := c.opts.ProcessRetention[processID]; exists {
-		return age
-	}
-	return c.opts.Retention
+// RetentionPolicy defines how long history is kept.
+type RetentionPolicy struct {
+	defaultAge time.Duration
+	byProcess  map[string]time.Duration
 }
 
-// Retentions returns the distinct values of RetentionOf for all processes, in ascending order.
-func (c *Cluster) Retentions() []time.Duration {
-	ages := append(slices.Collect(maps.Values(c.opts.ProcessRetention)), c.opts.Retention)
+// Retention returns the configured policy.
+func (c *Cluster) Retention() RetentionPolicy {
+	return RetentionPolicy{c.opts.Retention, c.opts.ProcessRetention}
+}
+
+// Of returns how long the finished root instances of a process are kept; 0 means forever. A called instance is
+// deleted with its root.
+func (p RetentionPolicy) Of(processID string) time.Duration {
+	if age, exists := p.byProcess[processID]; exists {
+		return age
+	}
+	return p.defaultAge
+}
+
+// All returns the distinct retentions of all processes, in ascending order.
+func (p RetentionPolicy) All() []time.Duration {
+	ages := append(slices.Collect(maps.Values(p.byProcess)), p.defaultAge)
 	slices.Sort(ages)
 	return slices.Compact(ages)
 }
 
 // applyRetention deletes expired history.
 func (h *housekeeper) applyRetention() {
-	for _, age := range h.c.Retentions() {
+	for _, age := range h.c.Retention().All() {
 		if age > 0 {
 			h.deleteHistory(age)
 		}
@@ -45,7 +56,7 @@ func (h *housekeeper) deleteHistory(age time.Duration) {
 	if len(c.opts.ProcessRetention) == 0 {
 		removed, err = c.store.DeleteExpired(ctx, before)
 	} else {
-		hasAge := func(p projection.Process) bool { return c.RetentionOf(p.ID) == age }
+		hasAge := func(p projection.Process) bool { return c.Retention().Of(p.ID) == age }
 		removed, err = c.store.DeleteExpiredOf(ctx, before, hasAge)
 	}
 	if removed > 0 {

@@ -47,7 +47,7 @@ func (a *API) computeAnalytics(ctx context.Context, statistics search.Statistics
 		return nil, err
 	}
 	var retentions []int64
-	for _, age := range a.cluster.Retentions() {
+	for _, age := range a.cluster.Retention().All() {
 		retentions = append(retentions, age.Milliseconds())
 	}
 	return json.Marshal(struct {
@@ -55,5 +55,5 @@ func (a *API) computeAnalytics(ctx context.Context, statistics search.Statistics
 		Now            int64   `json:"now"`
 		Retention      int64   `json:"retention"`      // milliseconds; 0 means forever
 		RootRetentions []int64 `json:"rootRetentions"` // all that can apply to a called instance, ascending
-	}{report, options.Now, a.cluster.RetentionOf(request.Process).Milliseconds(), retentions})
+	}{report, options.Now, a.cluster.Retention().Of(request.Process).Milliseconds(), retentions})
 }
