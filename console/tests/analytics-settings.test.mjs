@@ -18,7 +18,7 @@ const s = setUpConsole(
 )
 const { button, start, taskOf } = helpers(s)
 
-test('analytics shows the retention limit, and assignees to users who may read tasks', async () => {
+test('analytics shows the retention limit, and assignees to users that may read tasks', async () => {
   await s.logIn('admin')
   await s.open('/analytics/review')
   await s.page.getByText(/History retention \(7 d\) removes directly started.*This period may be incomplete/).waitFor()

@@ -15,7 +15,8 @@ func TestKilledImportLeavesNothing(t *testing.T) {
 	url, data := pgtest.URL(t), t.TempDir()
 	source := start(t, data, 1)
 	deployAll(t, source)
-	source.mustCall(t, http.MethodPost, "/v2/process-instances", map[string]any{"processDefinitionId": "job"}, http.StatusOK)
+	source.mustCall(t, http.MethodPost, "/v2/process-instances", map[string]any{"processDefinitionId": "job"},
+		http.StatusOK)
 	source.kill(t)
 	check(t, exec.Command(*serverBinary, "database", "migrate", "--database", url).Run())
 	sql := pgtest.Connect(t, url)

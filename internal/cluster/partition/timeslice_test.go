@@ -7,7 +7,7 @@ import (
 )
 
 func TestPausedTimeSliceIsExtendedForLittleWork(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) { // the clock stands still
+	synctest.Test(t, func(t *testing.T) { // the fake clock does not advance
 		for _, c := range []struct {
 			pause                    time.Duration
 			writesPerStep, wantSteps int
