@@ -93,6 +93,15 @@ func (c *Cluster) join(ctx context.Context) (err error) {
 	return nil
 }
 
+func (g *generation) hasSessionEnded() bool {
+	select {
+	case <-g.inner.SessionEnded():
+		return true
+	default:
+		return false
+	}
+}
+
 // rejoinLoop replaces each generation whose session has ended, until the cluster is closed.
 func (c *Cluster) rejoinLoop() {
 	for !c.background.IsStopping() {
@@ -134,9 +143,7 @@ func (d sharedDatabase) Administer(ctx context.Context, change func(database.Adm
 	if err := g.inner.Administer(ctx, change); err != nil {
 		return err
 	}
-	select {
-	case <-g.inner.SessionEnded():
-	default:
+	if !g.hasSessionEnded() {
 		return nil
 	}
 	select {

@@ -327,6 +327,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: int(g.inner.PartitionCount())},
 		DiskSpace:      func() (uint64, bool) { return g.inner.FreeDiskBytes(), g.inner.DiskWarning() != "" },
 		Timers:         g.inner.Timers,
+		ImportChanges:  g.inner.ImportChanges,
 		OpenSimulation: o.openSimulation,
 		Next: rest.New(rest.Options{
 			Handlers:     handlers,

@@ -51,6 +51,9 @@ func (c *Cluster) startBatchSearches(keys []int64) {
 func (c *Cluster) Execute(
 	ctx context.Context, principal identity.Principal, cmd engine.Command,
 ) (response any, err error) {
+	if _, isPoll := cmd.(*engine.ActivateJobs); isPoll && isClosed(c.SessionEnded()) {
+		return &engine.Activated{}, nil // see activateJobs
+	}
 	if err := c.DatabaseErr(); err != nil {
 		return nil, unavailable(err)
 	}

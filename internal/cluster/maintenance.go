@@ -96,7 +96,7 @@ func (c *Cluster) activateJobs(
 		return nil, partition.ErrPaused
 	}
 	jobs, err := c.jobs.activateJobs(ctx, caller, cmd)
-	if err != nil && c.isRetired.Load() {
+	if err != nil && (c.isRetired.Load() || isClosed(c.SessionEnded())) {
 		return &engine.Activated{}, nil
 	}
 	return jobs, err

@@ -63,6 +63,8 @@ type member struct {
 	visibility *visibility
 	heads      *service.Coalescer[map[int32]journal.RowID]
 
+	changeImports *service.Coalescer[none]
+
 	isStopping     atomic.Bool
 	routedCommands atomic.Int64 // commands on their way to a partition leader; shutdown waits for them
 }
@@ -125,7 +127,7 @@ func (m *member) start() error {
 	m.background.Every(time.Second, m.c.creations.measure)
 	ctx, cancel := context.WithTimeout(ctx, 3*m.opts.Lease)
 	defer cancel()
-	m.waitUntil(ctx, m.c.hasAllLeaders)
+	m.waitUntil(ctx, m.hasAllLeaders)
 	return nil
 }
 

@@ -61,8 +61,8 @@ func (c *Cluster) localPartition(number int32) *partition.Partition {
 	return c.partitions()[number-1].local.Load()
 }
 
-func (c *Cluster) hasAllLeaders() bool {
-	return !slices.ContainsFunc(c.partitions(), func(h *partitionHandle) bool { return !h.hasLeader() })
+func (m *member) hasAllLeaders() bool {
+	return !slices.ContainsFunc(m.c.partitions(), func(h *partitionHandle) bool { return !h.hasLeader() })
 }
 
 // hasLeader reports whether the partition has a leader that is probably reachable.

@@ -24,7 +24,7 @@ func (c *Cluster) RunPeriodically(interval time.Duration, task func()) {
 // taskSet tracks finite background tasks so that WaitIdle can wait for them.
 type taskSet struct {
 	mu   sync.Mutex
-	done []chan struct{} // one per task, closed when it returns
+	done []<-chan struct{} // one per task, closed when it returns
 
 	started atomic.Int64 // number of tasks so far
 }
@@ -60,7 +60,7 @@ func (s *taskSet) wait(ctx context.Context) error {
 	return nil
 }
 
-func isClosed(c chan struct{}) bool {
+func isClosed(c <-chan struct{}) bool {
 	select {
 	case <-c:
 		return true

@@ -61,7 +61,7 @@ func (f *testCluster) start() *Cluster {
 	f.t.Cleanup(func() { check(f.t, c.Close()) })
 	f.nodes = append(f.nodes, c)
 	check(f.t, c.Rebalance(f.t.Context()))
-	eventually(f.t, "all partitions have leaders", c.hasAllLeaders)
+	eventually(f.t, "all partitions have leaders", c.member.hasAllLeaders)
 	return c
 }
 

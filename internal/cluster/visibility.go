@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"sync"
-	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
@@ -20,10 +19,13 @@ func (c *Cluster) WaitApplied(ctx context.Context) error {
 		return nil
 	}
 	heads, err := c.member.heads.Do(ctx)
-	if err != nil {
-		return err
+	if err == nil {
+		err = c.member.follower.waitFor(ctx, heads[1].Last)
 	}
-	return c.member.follower.waitFor(ctx, heads[1].Last)
+	if err != nil {
+		return unavailable(err)
+	}
+	return nil
 }
 
 // WaitVisible blocks until the read model includes every command that any node acknowledged before the call.
@@ -162,27 +164,4 @@ func (v *visibility) handleFlush(ctx context.Context, _ int64, heads projection.
 		}
 	}
 	return none{}, nil
-}
-
-// changePollInterval is the delay with which a console learns of the changes on other nodes.
-const changePollInterval = 200 * time.Millisecond
-
-// followChanges copies the other nodes' change feeds while a console is connected to this one.
-func (m *member) followChanges() {
-	seen := projection.Positions{}
-	m.background.Every(changePollInterval, func() {
-		if !m.c.store.IsWatched() {
-			return
-		}
-		for _, p := range m.c.peers() {
-			if changes, err := callChanges.sendWithinLease(m.background.Context(), p, seen); err == nil {
-				m.c.store.ImportChanges(changes)
-				maps.Copy(seen, changes.UpTo)
-			}
-		}
-	})
-}
-
-func (m *member) handleChanges(_ context.Context, _ int64, after projection.Positions) (projection.ChangeSet, error) {
-	return m.c.store.ExportChanges(after), nil
 }

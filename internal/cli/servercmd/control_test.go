@@ -18,6 +18,7 @@ import (
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
+	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 	"github.com/tutti-io/tutti/internal/gateway/management"
@@ -30,7 +31,12 @@ type operator struct {
 }
 
 func startOperated(t *testing.T, change func(*config.Config)) operator {
-	s, _ := startTestServer(t, change)
+	s, _ := startTestServer(t, func(c *config.Config) {
+		if change != nil {
+			change(c)
+		}
+		c.TestEndpoints = c.TestEndpoints || clustertest.UsesDatabase() // a server in memory has them anyway
+	})
 	return operator{t, s}
 }
 
@@ -226,7 +232,8 @@ func TestPurgeUnderLoadKeepsJobStreamOpen(t *testing.T) {
 		load.Go(func() {
 			for ctx.Err() == nil {
 				got, text := o.send(request, body)
-				isInterrupted := (got == 503 || got == 504) && strings.Contains(request, "/v2/")
+				readsDatabase := clustertest.UsesDatabase() && strings.HasSuffix(request, "/clock")
+				isInterrupted := (got == 503 || got == 504) && (strings.Contains(request, "/v2/") || readsDatabase)
 				if got != 200 && !isInterrupted {
 					t.Errorf("%s: %d %s", request, got, text)
 					return

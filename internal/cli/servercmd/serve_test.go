@@ -34,7 +34,6 @@ func startTestServer(t *testing.T, change func(*config.Config)) (*server, string
 		change(&cfg)
 	}
 	if clustertest.UsesDatabase() && cfg.Database == "" {
-		cfg.TestEndpoints = cfg.TestEndpoints || cfg.Data == config.InMemory
 		cfg.Database = clustertest.URL(t, strings.TrimPrefix(cfg.Data, config.InMemory))
 		cfg.Data, cfg.Partitions, cfg.Lease = t.TempDir(), max(cfg.Partitions, 1), clustertest.Lease
 	}

@@ -27,6 +27,8 @@ type Options struct {
 	DiskSpace func() (free uint64, full bool)
 	// Timers returns the timers of the given element instances of one process instance, earliest first.
 	Timers func(ctx context.Context, of ...int64) ([]cluster.Timer, error)
+	// ImportChanges adds the changes of other nodes to the change feed of Store.
+	ImportChanges func(context.Context)
 	// OpenSimulation opens an in-memory cluster. If it is nil, simulations are disabled.
 	OpenSimulation func() (SimulationCluster, error)
 	// Next serves all requests that are not for the console.

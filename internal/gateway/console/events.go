@@ -41,6 +41,7 @@ func (c *Console) serveEvents(w http.ResponseWriter, r *http.Request) {
 		return err == nil && controller.Flush() == nil
 	}
 	defer c.options.Store.AddWatcher()()
+	c.options.ImportChanges(r.Context())
 	changed := c.options.Store.Changed() // subscribe before the first event to miss no change
 	feed := changeReader{Console: c}
 	if _, ok := feed.next(r); !ok || !send("event: hello\ndata: {\"version\": %q}\n\n", c.options.Info.Version) {
