@@ -44,7 +44,8 @@ func (c *Cluster) enter(ctx context.Context) (*generation, *engine.Rejection) {
 	for {
 		g, joinErr := c.serving.Load(), c.joinErr.Load()
 		switch {
-		case joinErr == nil && g.hasSessionEnded() && !c.background.IsStopping(): // about to be replaced
+		case c.options.Database != nil && joinErr == nil && g.hasSessionEnded() && !c.background.IsStopping():
+			// The generation is about to be replaced.
 		case g.gate.enter():
 			return g, nil
 		case !g.isRetired.Load():
