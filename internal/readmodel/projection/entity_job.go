@@ -38,6 +38,9 @@ var Jobs = defineTable(record.KindJob, "job", func(r *record.Job, c *columns) {
 	partialIndex("state = CREATED", "created", "type", 20_000, 1_000),
 	partialIndex("state = FAILED OR state = ERROR_THROWN", "failed", "type", 1_000, 100),
 	partialIndex("error_message IS NOT NULL OR error_code IS NOT NULL", "errors", "type, updated_at", 1_000, 100, 1),
+	// Covers the backlog by type. Its first column and its statistics make SQLite prefer it to the index "ended".
+	partialIndex("ended_at IS NULL", "unfinished", "ended_at, type, created_at, state, retries",
+		20_000, 2, 1, 1, 1, 1),
 	partialIndex("failed_retries_left = 1", "retries_left", "process_instance", 500, 2),
 )
 

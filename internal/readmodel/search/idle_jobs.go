@@ -27,7 +27,7 @@ var selectIdleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
 	SELECT (SELECT type FROM job WHERE state = %d ORDER BY type LIMIT 1)
 	UNION ALL SELECT (SELECT type FROM job WHERE state = %[1]d AND type > waiting.type ORDER BY type LIMIT 1)
 		FROM waiting WHERE waiting.type IS NOT NULL),
-	oldest AS (SELECT type, worker FROM job WHERE ended_at IS NULL LIMIT %[3]d)
+	oldest AS (SELECT type, worker FROM job INDEXED BY job_ended WHERE ended_at IS NULL LIMIT %[3]d)
 	SELECT t.value FROM (SELECT type FROM waiting UNION SELECT type FROM oldest WHERE worker IS NULL) waiting
 	CROSS JOIN text t ON t.id = waiting.type
 	WHERE t.value NOT IN (SELECT type FROM job_metric
