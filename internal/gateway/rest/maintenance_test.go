@@ -14,8 +14,10 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/cluster/database"
 	"github.com/tutti-io/tutti/internal/cluster/maintenance"
 	"github.com/tutti-io/tutti/internal/clustertest"
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
@@ -258,4 +260,19 @@ func TestClusterStatusAndRebalance(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.runScript(`GET /cluster/v2/status -> 503 DOWN`)
+}
+
+// unavailableDatabase rejects changes as a node does that has lost its database.
+type unavailableDatabase struct{ maintenance.Database }
+
+func (unavailableDatabase) Administer(context.Context, func(database.Admin) error) error {
+	return engine.Reject(engine.Unavailable, "The database is unreachable.")
+}
+
+func TestPausingExportingNeedsTheDatabase(t *testing.T) {
+	controller := maintenance.New(maintenance.Options{Database: unavailableDatabase{}})
+	s := openNode(t, cluster.Options{}, APIOptions{Maintenance: controller})
+	forBothBases(t, func(t *testing.T, below func(string) string) {
+		s.forTest(t).runScript(below(`POST ~/exporting/pause -> 503 unreachable`))
+	})
 }

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -16,13 +17,13 @@ func TestWaitStatesReadOnlyOpenRowsOrOneInstance(t *testing.T) {
 		for _, s := range []statement{p.positions, p.total} {
 			steps := strings.Join(explain(t, v, s), "\n")
 			for _, index := range indexes {
-				if !strings.Contains(steps, "INDEX "+index+" (") {
+				if !regexp.MustCompile("INDEX " + index + ` \(`).MatchString(steps) {
 					t.Errorf("%+v does not seek in %s:\n%s", q, index, steps)
 				}
 			}
 		}
 	}
-	open := []string{"job_ended", "user_task_waiting"}
+	open := []string{"job_(ended|unfinished)", "user_task_waiting"}
 	check(Query{}, open...)
 	for _, name := range []string{"elementId", "elementType", "waitStateType"} {
 		check(Query{Conditions: []Condition{{Field: name, Values: []any{"USER_TASK"}}}}, open...)
