@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
@@ -70,7 +71,14 @@ func TestSystemConfigurationReflectsOptions(t *testing.T) {
 }
 
 func TestSingleNodeLeadsAllPartitions(t *testing.T) {
-	openNode(t, cluster.Options{Partitions: 2}, APIOptions{}).runScript(`
-		GET /topology -> 200 "clusterSize":1
-		GET /topology -> 200 "health":"healthy","partitionId":2,"role":"leader"`)
+	type object = map[string]any
+	one, two := json.Number("1"), json.Number("2")
+	want := object{"clusterSize": one, "partitionsCount": two, "brokers": []any{object{"partitions": []any{
+		object{"partitionId": one, "role": "leader", "health": "healthy"},
+		object{"partitionId": two, "role": "leader", "health": "healthy"},
+	}}}}
+	got := openNode(t, cluster.Options{Partitions: 2}, APIOptions{}).must("GET", "/topology", "")
+	for _, problem := range mismatches(want, got.body, "") {
+		t.Errorf("%s\nin %v", problem, got)
+	}
 }
