@@ -170,7 +170,11 @@ func TestMessageToUnknownPartitionBecomesDeadLetter(t *testing.T) {
 	c := openIn(t, "", 2)
 	defer c.Close()
 	for _, to := range []int32{-1, 0, 3} {
-		c.partitions()[0].relay.send([]state.Outgoing{{To: to, Seq: 1, Payload: []byte("?")}})
+		// The message is not in the outbox, so WaitIdle would not wait for a delivery in the background.
+		request := deliveryRequest{From: 1, To: to, Messages: []state.Outgoing{{To: to, Seq: 1, Payload: []byte("?")}}}
+		if err := c.partitions()[0].relay.deliver(t.Context(), request); err != nil {
+			t.Fatal(err)
+		}
 	}
 	if _, err := c.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
