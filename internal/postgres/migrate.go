@@ -14,7 +14,10 @@ import (
 
 // SchemaVersion must be incremented with every change of MigrationScript. A change must keep the nodes of the previous
 // version working, so that nodes can be upgraded one at a time.
-const SchemaVersion = 1
+const SchemaVersion = 2
+
+// oldestSchemaVersion is the oldest version that can be upgraded.
+const oldestSchemaVersion = 2
 
 // featureLevel is the newest level of stored formats and calls between nodes that this version supports. A version that
 // extends them increments it, and uses the additions only once the cluster's level has reached it.
@@ -76,6 +79,9 @@ func ensureSchema(ctx context.Context, tx pgx.Tx, mayMigrate bool) (version int,
 		err = fmt.Errorf("its schema has version %d, which is too new for this program (version %d): upgrade Tutti",
 			version, SchemaVersion)
 	case version >= SchemaVersion:
+	case version > 0 && version < oldestSchemaVersion:
+		err = fmt.Errorf("its schema has version %d, which cannot be upgraded: run tutti backup with the version of "+
+			"Tutti that wrote it, and restore the backup into a new database", version)
 	case mayMigrate:
 		_, err = tx.Exec(ctx, MigrationScript())
 	default:

@@ -37,6 +37,7 @@ func fragment(from, to string) rewrite {
 var rewrites = []rewrite{
 	fragment("variable NAME"+sqlite.UseIndex(valueIndex), "variable_by_value $1"),
 	fragment(sqlite.UseIndex("NAME"), ""),
+	fragment(sqlite.IndexedText("NAME"), fmt.Sprintf("substr($1, 1, %d)", sqlite.IndexedTextLength)),
 	fragment(sqlite.ObjectTable("NAME"), "object_entries($1)"),
 	fragment(sqlite.AggregateIntegers("NAME"), "json_agg($1)"),
 	fragment(sqlite.ArgMin("NAME", "NAME"), "(min(ARRAY[$1, $2]))[2]"),

@@ -61,7 +61,7 @@ var reportingViews = []reportingView{
 		"t.name", "t.value",
 	}},
 	{"jobs", "job" + joinElement, []string{
-		"t.key AS job_key", elementColumns, elementKeyColumn, interned("type"), interned("job_kind"), interned("state"),
+		"t.key AS job_key", elementColumns, elementKeyColumn, "t.job_type AS type", interned("job_kind"), interned("state"),
 		"t.worker", "t.retries", "t.error_code", "t.error_message", timestamp("created_at"), timestamp("ended_at"),
 	}},
 	{"user_tasks", "user_task" + joinElement, []string{

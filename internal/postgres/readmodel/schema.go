@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Schema returns the statements that create the read model or add what it lacks. They can be run repeatedly.
@@ -21,7 +22,7 @@ func Schema() []string {
 		}
 	}
 	return slices.Concat(statements, cursorSchema, dictionarySchema, []string{createValueView, createObjectEntries},
-		reportingSchema(), []string{projection.MarkMissingRollups("tutti.")})
+		reportingSchema(), []string{createJobTypeStatistics, projection.MarkMissingRollups("tutti.")})
 }
 
 // createSchema is CREATE SCHEMA IF NOT EXISTS, but needs no privilege on the database if the schema exists.
@@ -139,10 +140,14 @@ func indexes(t *projection.TableSchema) (all []index) {
 		if i.Where != "" {
 			definition += " WHERE " + i.Where
 		}
-		all = append(all, index{i.Name, t.Name, definition})
+		all = append(all, index{i.Name, t.Name, translate(definition)})
 	}
 	return all
 }
+
+// createJobTypeStatistics is needed because the planner ignores the statistics of expressions in partial indexes.
+var createJobTypeStatistics = translate("CREATE STATISTICS IF NOT EXISTS tutti.job_type ON (" +
+	sqlite.IndexedText("job_type") + ") FROM tutti.job")
 
 // The view variable_by_value reads variables through their value index; see projection.Variables. It lists the buckets,
 // because PostgreSQL before version 18 has no skip scan, and adds the variables whose names do not fit into the index.

@@ -45,6 +45,7 @@ func awkwardRecords() []record.Record {
 		}
 	}
 	return append(records, // for the partial indexes
+		&record.Job{Key: 8, State: "CREATED", Type: awkwardText},
 		&record.UserTask{Key: 8, State: "CREATED", Assignee: awkwardText},
 		&record.MessageSubscription{Key: 8, State: "CREATED", MessageName: awkwardText},
 		&record.Deletion{Of: record.KindProcessDefinition, Key: 7})

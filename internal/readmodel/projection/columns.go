@@ -214,7 +214,8 @@ func (c *columns) String(name, field string, v *string) {
 	}
 }
 
-// Interned declares a string column with few distinct values, which are stored as numbers.
+// Interned declares a string column with few distinct values, which are stored as numbers. They are never deleted, so
+// they must come from an enumeration, a deployed model or a tenant, and not from the data of an instance.
 func (c *columns) Interned(name, field string, v *string) {
 	switch c.mode {
 	case describing:

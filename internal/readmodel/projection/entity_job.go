@@ -2,14 +2,20 @@ package projection
 
 import (
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
+
+var indexedJobType = sqlite.IndexedText("job_type")
+
+// fillJobTypes upgrades a database of format 7 or earlier, which interned job types.
+const fillJobTypes = "UPDATE job SET job_type = (SELECT value FROM text WHERE id = job.type), type = NULL"
 
 // Jobs is the table of jobs.
 var Jobs = defineTable(record.KindJob, "job", func(r *record.Job, c *columns) {
 	c.Key("key", "jobKey", &r.Key)
 	c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
-	c.Interned("type", "type", &r.Type)
+	c.String("job_type", "type", &r.Type)
 	c.Interned("job_kind", "kind", &r.JobKind)
 	c.Interned("listener_event", "listenerEventType", &r.ListenerEvent)
 	c.Element(&r.DefinitionKey, &r.DefinitionID, &r.DefinitionVersion, &r.ElementID, nil)
@@ -35,11 +41,12 @@ var Jobs = defineTable(record.KindJob, "job", func(r *record.Job, c *columns) {
 	fullIndex("instance", "process_instance", 1_000_000, 2),
 	fullIndex("ended", "ended_at", 1_000_000, 2),
 	partialIndex("worker > ''", "worker", "worker", 1_000_000, 10_000), // only for statements that repeat the condition
-	partialIndex("state = CREATED", "created", "type", 20_000, 1_000),
-	partialIndex("state = FAILED OR state = ERROR_THROWN", "failed", "type", 1_000, 100),
-	partialIndex("error_message IS NOT NULL OR error_code IS NOT NULL", "errors", "type, updated_at", 1_000, 100, 1),
+	partialIndex("state = CREATED", "created", indexedJobType, 20_000, 1_000),
+	partialIndex("state = FAILED OR state = ERROR_THROWN", "failed", indexedJobType, 1_000, 100),
+	partialIndex("error_message IS NOT NULL OR error_code IS NOT NULL", "errors", indexedJobType+", updated_at",
+		1_000, 100, 1),
 	// Covers the backlog by type. Its first column and its statistics make SQLite prefer it to the index "ended".
-	partialIndex("ended_at IS NULL", "unfinished", "ended_at, type, created_at, state, retries",
+	partialIndex("ended_at IS NULL", "unfinished", "ended_at, "+indexedJobType+", created_at, state, retries",
 		20_000, 2, 1, 1, 1, 1),
 	partialIndex("failed_retries_left = 1", "retries_left", "process_instance", 500, 2),
 )

@@ -21,7 +21,7 @@ var JobWaits = defineTable(record.KindWaitState, Jobs.Table, func(r *record.Wait
 	c.Expression("ifnull((SELECT w.value FROM element_instance x CROSS JOIN text w ON w.id = x.type "+
 		"WHERE x.key = t.element_instance),'PROCESS')", "elementType", &r.ElementType)
 	c.Expression("'"+record.WaitJob+"'", "waitStateType", &r.Type)
-	c.Interned("type", "", &r.Subject)
+	c.String("job_type", "", &r.Subject)
 	c.Interned("job_kind", "", &r.JobKind)
 	c.Interned("listener_event", "", &r.ListenerEvent)
 	c.Number("retries", "", &r.Retries)

@@ -13,7 +13,7 @@ import (
 
 // Format is the current schema version. Version 0 is an empty database. New columns and indexes are added
 // automatically, so raise it only for other changes, or to make older programs refuse the file.
-const Format = 7
+const Format = 8
 
 // oldestFormat is the oldest schema version that can be upgraded. Earlier versions were only written together with
 // journal formats that are no longer supported.
@@ -156,6 +156,9 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 			delete(s.Indexes, name)
 			statistics = append(statistics, sqlite.IndexStatistics{Table: t.Table, Index: name, Rows: i.sizes})
 		}
+	}
+	if stored := s.Columns[Jobs.Table]; stored != nil && !slices.Contains(stored, "job_type") {
+		statements = append(statements, fillJobTypes)
 	}
 	if s.Columns["variable_name"] == nil {
 		statements = append(statements, fillVariableNames)

@@ -180,9 +180,6 @@ func (s *Store) openFile(ctx context.Context, opts Options) error {
 			return errors.Join(err, conn.Close())
 		}
 	}
-	if err := compactStrings(ctx, conn); err != nil {
-		return errors.Join(err, conn.Close())
-	}
 	s.writer = newWriter(newSQLiteConn(conn), false)
 	s.writer.beforeCommit = s.publishDictionary
 	if err := s.writer.interner.load(ctx); err != nil {

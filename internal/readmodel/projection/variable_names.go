@@ -16,6 +16,10 @@ var variableNameTable = &TableSchema{Name: "variable_name", KeyLength: 2,
 const fillVariableNames = "INSERT INTO variable_name SELECT DISTINCT definition, name FROM variable " +
 	"WHERE definition IS NOT NULL AND name IS NOT NULL"
 
+// maxNamesPerDefinition is the number of names from which a definition gets no more, because instances can compute
+// names. The transaction that reaches it may exceed it.
+const maxNamesPerDefinition = 10_000
+
 // Bounds of writer.storedNames.
 const (
 	maxCachedNames      = 1 << 15
@@ -24,7 +28,7 @@ const (
 
 type variableName struct {
 	definitionKey int64
-	name          string
+	name          string // in writer.storedNames, empty if the definition has reached maxNamesPerDefinition
 }
 
 // writeVariableNames stores the names of the transaction's variables. A cached name costs no statement.
@@ -32,7 +36,8 @@ func (w *writer) writeVariableNames(ctx context.Context) error {
 	var names []variableName
 	for _, r := range w.changes.byKind[record.KindVariable].rows {
 		v, ok := r.(*record.Variable)
-		if !ok || v.Name == "" || w.storedNames[variableName{v.DefinitionKey, v.Name}] {
+		if !ok || v.Name == "" || w.storedNames[variableName{v.DefinitionKey, v.Name}] ||
+			w.storedNames[variableName{v.DefinitionKey, ""}] {
 			continue
 		}
 		names = append(names, variableName{v.DefinitionKey, v.Name})
@@ -48,8 +53,20 @@ func (w *writer) writeVariableNames(ctx context.Context) error {
 		return cmp.Or(cmp.Compare(a.definitionKey, b.definitionKey), cmp.Compare(a.name, b.name))
 	})
 	var values []any
-	for _, n := range names {
-		values = append(values, w.interner.definitions[n.definitionKey], n.name)
+	var stored int
+	for i, n := range names {
+		definition := w.interner.definitions[n.definitionKey]
+		if i == 0 || n.definitionKey != names[i-1].definitionKey {
+			const count = "SELECT count(*) FROM variable_name WHERE definition = ?"
+			if err := w.db.Query(ctx, count, []any{definition}, scanInto(&stored)); err != nil {
+				return err
+			}
+		}
+		if stored < maxNamesPerDefinition {
+			values = append(values, definition, n.name)
+		} else {
+			w.storedNames[variableName{n.definitionKey, ""}] = true
+		}
 	}
 	return w.db.Upsert(ctx, variableNameTable, values)
 }

@@ -64,7 +64,8 @@ func childOfInstance[T any](e *entity[T]) *entity[T] {
 
 // jobs is the searchable entity for jobs.
 var jobs = func() *entity[record.Job] {
-	e := childOfInstance(newEntity("jobs", projection.Jobs, byProcess(ReadProcessInstance)))
+	e := childOfInstance(newEntity("jobs", projection.Jobs, byProcess(ReadProcessInstance),
+		indexedTextField("type", "t.job_type")))
 	e.indexedOrders, e.indexedFilters = []string{"", "endTime"}, workerFilter
 	return e
 }()

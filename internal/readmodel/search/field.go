@@ -1,6 +1,7 @@
 package search
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
@@ -86,6 +87,28 @@ func requiredField(name string, k kind, value string) *field {
 
 func nullableField(name string, k kind, value string) *field {
 	return &field{name: name, kind: k, value: value, nullable: true}
+}
+
+// indexedTextField returns the field for a column that is indexed with sqlite.IndexedText. That part of the column
+// suffices for comparisons with shorter strings.
+func indexedTextField(name, column string) *field {
+	f := nullableField(name, kindString, column)
+	f.where = func(b *builder, c Condition) error {
+		values, err := bindAll(c, kindString)
+		if err != nil {
+			return err
+		}
+		isLong := func(v operand) bool { return 2*len(v.v.(string)) >= sqlite.IndexedTextLength }
+		expr := column
+		if (c.Op == Eq || c.Op == In) && !slices.ContainsFunc(values, isLong) {
+			expr = sqlite.IndexedText(column)
+		}
+		b.WriteByte('(')
+		writeComparison(b, expr, kindString, c.Op, values)
+		b.WriteByte(')')
+		return nil
+	}
+	return f
 }
 
 // internedField returns the field for a column of interned strings.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Idle describes a job type that has waiting jobs but no active worker.
@@ -24,17 +25,17 @@ const maxIdleTypes = 100
 // the cost independent of the number of jobs. Updated jobs are not in that index, so they are looked for among the
 // oldest unfinished jobs.
 var selectIdleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
-	SELECT (SELECT type FROM job WHERE state = %d ORDER BY type LIMIT 1)
-	UNION ALL SELECT (SELECT type FROM job WHERE state = %[1]d AND type > waiting.type ORDER BY type LIMIT 1)
+	SELECT (SELECT job_type FROM job WHERE state = %[1]d ORDER BY %[4]s LIMIT 1)
+	UNION ALL SELECT (SELECT job_type FROM job WHERE state = %[1]d AND %[4]s > %[5]s ORDER BY %[4]s LIMIT 1)
 		FROM waiting WHERE waiting.type IS NOT NULL),
-	oldest AS (SELECT type, worker FROM job INDEXED BY job_ended WHERE ended_at IS NULL LIMIT %[3]d)
-	SELECT t.value FROM (SELECT type FROM waiting UNION SELECT type FROM oldest WHERE worker IS NULL) waiting
-	CROSS JOIN text t ON t.id = waiting.type
-	WHERE t.value NOT IN (SELECT type FROM job_metric
+	oldest AS (SELECT job_type, worker FROM job INDEXED BY job_ended WHERE ended_at IS NULL LIMIT %[3]d)
+	SELECT type FROM (SELECT type FROM waiting UNION SELECT job_type FROM oldest WHERE worker IS NULL) waiting
+	WHERE type IS NOT NULL AND type NOT IN (SELECT type FROM job_metric
 		WHERE span = 1 AND slice >= ? AND (completed_at >= ? OR failed_at >= ?))
 	AND NOT EXISTS (SELECT 1
-		FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100) head
-		WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdleTypes, MaxTotal)
+		FROM (SELECT worker FROM job WHERE state = %[1]d AND %[4]s = %[5]s ORDER BY key LIMIT 100) head
+		WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdleTypes, MaxTotal,
+	sqlite.IndexedText("job_type"), sqlite.IndexedText("waiting.type"))
 
 // IdleJobs returns the job types with jobs created before a time in Unix milliseconds and no worker activity since
 // then. The types with the most waiting jobs come first.

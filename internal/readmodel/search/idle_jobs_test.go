@@ -76,7 +76,7 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 	steps := explain(t, all, statement{selectIdleTypes, []any{0, 0, 0}})
 	if slices.ContainsFunc(steps, func(step string) bool {
 		return strings.Contains(step, " job ") && !strings.Contains(step, "COVERING INDEX") &&
-			!strings.Contains(step, "INDEX job_created (type=?)") && !strings.Contains(step, "INDEX job_ended")
+			!strings.Contains(step, "INDEX job_created (job_type=?)") && !strings.Contains(step, "INDEX job_ended")
 	}) {
 		t.Errorf("the types are not found by an index only:\n%s", strings.Join(steps, "\n"))
 	}

@@ -88,9 +88,9 @@ type JobBacklog struct {
 func (st Statistics) JobBacklogs(ctx context.Context, q Query) (backlogs []JobBacklog, err error) {
 	q.Conditions = append(slices.Clip(q.Conditions), Condition{Field: "endTime", Op: Exists, Values: []any{false}},
 		Condition{Field: "state", Op: Neq, Values: []any{"ERROR_THROWN"}})
-	const columns = `SELECT (SELECT value FROM text WHERE id = t.type), count(*) FILTER (WHERE t.retries > 0),
+	const columns = `SELECT t.job_type, count(*) FILTER (WHERE t.retries > 0),
 		count(*) FILTER (WHERE t.retries <= 0), min(t.created_at) FROM job t`
-	err = aggregate(ctx, st.view, jobs, q, columns, " GROUP BY t.type ORDER BY 2 DESC, 1",
+	err = aggregate(ctx, st.view, jobs, q, columns, " GROUP BY t.job_type ORDER BY 2 DESC, 1",
 		func(scan func(...any) error) error {
 			var b JobBacklog
 			err := scan(&b.Type, &b.Open, &b.NoRetries, &b.OldestAt)

@@ -17,11 +17,6 @@ const (
 // Clustered is the table option that stores rows in the order of a composite primary key.
 const Clustered = " WITHOUT ROWID"
 
-// InsertIfAbsent returns an INSERT that skips existing primary keys. source is a VALUES clause or a query.
-func InsertIfAbsent(table, source string) string {
-	return "INSERT OR IGNORE INTO " + table + " " + source
-}
-
 // Upsert returns a statement that inserts rowCount rows, with one parameter per value. The first keyLength columns are
 // the primary key. action ends the ON CONFLICT clause.
 //
@@ -34,6 +29,13 @@ func Upsert(table string, columns []string, keyLength, rowCount int, action stri
 
 // UseIndex returns the hint, placed after a table alias, that forces the planner to use an index.
 func UseIndex(index string) string { return " INDEXED BY " + index }
+
+// IndexedText returns the part of a text column that an ordered index holds. That is all of it in SQLite, and the first
+// IndexedTextLength characters in a database that limits the size of index entries.
+func IndexedText(column string) string { return "/* indexed */ " + column }
+
+// IndexedTextLength counts characters after escaping, which turns a byte into at most two characters.
+const IndexedTextLength = 600
 
 // UsePrimaryKey is the hint, placed after a table alias, that rules out all secondary indexes.
 const UsePrimaryKey = " NOT INDEXED"
