@@ -29,25 +29,42 @@ var schema string
 // lockCluster serializes migrations, joins and changes of the whole cluster. The number is "tutti" in ASCII.
 const lockCluster = "SET LOCAL lock_timeout = '10s';\nSELECT pg_advisory_xact_lock(500186772585);"
 
-// MigrationScript returns the idempotent statements that create or upgrade the schema. They must run in one
-// transaction.
+// MigrationScript returns the idempotent statements that have the effect of Migrate. They must be sent one at a time,
+// as psql does.
 func MigrationScript() string {
+	var names, builds []string
+	for _, i := range secondaryIndexes() {
+		names, builds = append(names, i.Name), append(builds, i.CreateConcurrently()+";")
+	}
+	return strings.Join([]string{
+		"BEGIN;", schemaChanges(), fmt.Sprintf(dropInvalidIndexes, strings.Join(names, ",\n    ")), "COMMIT;",
+		"-- These statements do not block writes, and cannot run in a transaction.\n" + strings.Join(builds, "\n"),
+	}, "\n\n")
+}
+
+// schemaChanges returns the statements of a migration that must run in one transaction.
+func schemaChanges() string {
 	return strings.Join([]string{
 		lockCluster,
 		"CREATE SCHEMA IF NOT EXISTS tutti;",
 		strings.Join(readmodel.Schema(), ";\n") + ";",
 		schema,
+		documentExpiryIndex.CreateIfTableIsEmpty() + ";",
 		"CREATE TABLE IF NOT EXISTS tutti.schema_version (version integer PRIMARY KEY);",
 		fmt.Sprintf("INSERT INTO tutti.schema_version VALUES (%d) ON CONFLICT DO NOTHING;", SchemaVersion),
 	}, "\n\n")
 }
 
-// Migrate creates or upgrades the schema and returns its previous version, which is 0 for an empty database.
+// Migrate creates or upgrades the schema and returns its previous version, which is 0 for an empty database. It
+// waits until all indexes are valid.
 func (db *DB) Migrate(ctx context.Context) (previous int, err error) {
 	err = db.withClusterLock(ctx, func(tx pgx.Tx) error {
 		previous, err = ensureSchema(ctx, tx, true)
 		return err
 	})
+	if err == nil {
+		err = db.buildIndexes(ctx)
+	}
 	return previous, db.explain(err)
 }
 
@@ -83,7 +100,7 @@ func ensureSchema(ctx context.Context, tx pgx.Tx, mayMigrate bool) (version int,
 		err = fmt.Errorf("its schema has version %d, which cannot be upgraded: run tutti backup with the version of "+
 			"Tutti that wrote it, and restore the backup into a new database", version)
 	case mayMigrate:
-		_, err = tx.Exec(ctx, MigrationScript())
+		_, err = tx.Exec(ctx, schemaChanges())
 	default:
 		err = fmt.Errorf("expected schema version %d, found %d: run tutti database migrate", SchemaVersion, version)
 	}

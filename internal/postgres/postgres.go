@@ -44,6 +44,7 @@ type DB struct {
 
 	background   *service.Group
 	watchdog     sync.Once
+	indexBuild   sync.Once
 	acknowledged acknowledgedRows
 }
 

@@ -68,7 +68,6 @@ CREATE TABLE IF NOT EXISTS tutti.document (
     blob       bigint NOT NULL,
     expires_at bigint
 );
-CREATE INDEX IF NOT EXISTS document_expiry ON tutti.document (expires_at) WHERE expires_at IS NOT NULL;
 
 -- Positions that an exporter had not confirmed when the log was purged or restored. A row stays until it is reported.
 CREATE TABLE IF NOT EXISTS tutti.export_gap (

@@ -53,6 +53,7 @@ func (db *DB) Join(
 	if err != nil {
 		return nil, db.explain(err)
 	}
+	db.indexBuild.Do(func() { db.background.Go(db.buildIndexesWithRetry) })
 	guard := fmt.Sprintf("SELECT tutti.check_session(%d, %d)", cluster.Incarnation, cluster.Generation)
 	s := &session{db: db, guard: guard}
 	s.ctx, s.end = context.WithCancelCause(context.Background())

@@ -92,14 +92,15 @@ func databaseCommand() *cobra.Command {
 	migrate := &cobra.Command{
 		Use:   "migrate",
 		Short: "Create or upgrade the database schema",
-		Long: `Create or upgrade Tutti's schema in a PostgreSQL database, in one transaction. A server does
-this at startup unless it runs with --migrate=false.`,
+		Long: `Create or upgrade Tutti's schema in a PostgreSQL database, in one transaction. Then build
+missing and invalid indexes without blocking writes. A server does this at startup unless it
+runs with --migrate=false.`,
 		Example: `  tutti database migrate --database postgres://tutti@db/tutti
   tutti database migrate --print > schema.sql`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if shouldPrint {
-				_, err := fmt.Fprintf(c.OutOrStdout(), "BEGIN;\n\n%s\n\nCOMMIT;\n", postgres.MigrationScript())
+				_, err := fmt.Fprintln(c.OutOrStdout(), postgres.MigrationScript())
 				return err
 			}
 			return migrateDatabase(c)
@@ -121,7 +122,8 @@ func migrateDatabase(c *cobra.Command) error {
 	if cfg.Database == "" {
 		return errors.New("no database is configured: set --database or TUTTI_DATABASE")
 	}
-	db, err := postgres.Open(postgres.Options{URL: cfg.Database})
+	log := slog.New(slog.NewTextHandler(c.ErrOrStderr(), nil))
+	db, err := postgres.Open(postgres.Options{URL: cfg.Database, Logger: log})
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,9 @@ import (
 	"context"
 	"fmt"
 	"hash/crc32"
+	"os/exec"
+	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -92,3 +95,14 @@ func (b Breakpoint) AwaitHit() {
 
 // Release lets the blocked statements and all later ones proceed.
 func (b Breakpoint) Release() { b.conn.Exec("SELECT pg_advisory_unlock($1)", b.lock) }
+
+// RunScript runs SQL with psql, which sends the statements one at a time.
+func RunScript(t testing.TB, url, script string) {
+	t.Helper()
+	skipUnlessInstalled(t)
+	psql := exec.CommandContext(t.Context(), filepath.Join(binDir(), "psql"), "-Xq", "-v", "ON_ERROR_STOP=1", url)
+	psql.Stdin = strings.NewReader(script)
+	if output, err := psql.CombinedOutput(); err != nil {
+		t.Fatalf("psql: %v\n%s", err, output)
+	}
+}

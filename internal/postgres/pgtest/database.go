@@ -51,7 +51,13 @@ func URL(t testing.TB) string {
 // PooledURL is like URL, with PgBouncer in front of the shared server.
 func PooledURL(t testing.TB) string {
 	t.Helper()
-	address, err := url.Parse(URL(t))
+	return ThroughPooler(t, URL(t))
+}
+
+// ThroughPooler returns the URL at which PgBouncer serves a database that URL has created.
+func ThroughPooler(t testing.TB, database string) string {
+	t.Helper()
+	address, err := url.Parse(database)
 	check(t, err)
 	if os.Getenv("TUTTI_TEST_DATABASE") == "" {
 		server, _ := sharedServer() // URL has checked the error

@@ -13,12 +13,13 @@ import (
 )
 
 // Schema returns the statements that create the read model or add what it lacks. They can be run repeatedly.
+// They add no Indexes to tables with rows, because that would block the writers.
 func Schema() []string {
 	statements := []string{createSchema("tutti")}
 	for _, t := range projection.Tables() {
 		statements = append(statements, createTable(t)...)
 		for _, i := range indexes(t) {
-			statements = append(statements, i.create())
+			statements = append(statements, i.CreateIfTableIsEmpty())
 		}
 	}
 	return slices.Concat(statements, cursorSchema, dictionarySchema, []string{createValueView, createObjectEntries},
@@ -110,15 +111,8 @@ func uniqueKey(t *projection.TableSchema) string {
 	return strings.Join(append(plain, hashed...), ", ")
 }
 
-// index is a secondary index. definition follows the table name in CREATE INDEX.
-type index struct{ name, table, definition string }
-
-func (i index) create() string {
-	return fmt.Sprintf("CREATE INDEX IF NOT EXISTS %s ON tutti.%s %s", i.name, i.table, i.definition)
-}
-
 // indexes adapts a table's secondary indexes to PostgreSQL.
-func indexes(t *projection.TableSchema) (all []index) {
+func indexes(t *projection.TableSchema) (all []Index) {
 	for _, i := range t.Indexes {
 		var only projection.ColumnSchema
 		if at := slices.Index(t.ColumnNames(), i.Columns); at >= 0 {
@@ -128,8 +122,8 @@ func indexes(t *projection.TableSchema) (all []index) {
 		switch {
 		case i.Name == valueIndex:
 			i.Where = hasShortName
-			all = append(all, index{"variable_long_name", t.Name, "(key) WHERE NOT " + hasShortName},
-				index{"variable_bucket", t.Name, "(bucket)"})
+			all = append(all, Index{"variable_long_name", t.Name, "(key) WHERE NOT " + hasShortName},
+				Index{"variable_bucket", t.Name, "(bucket)"})
 		case isText(only):
 			definition = "USING spgist " + definition // a radix tree, which accepts values of any length
 		case i.Where != "":
@@ -140,7 +134,7 @@ func indexes(t *projection.TableSchema) (all []index) {
 		if i.Where != "" {
 			definition += " WHERE " + i.Where
 		}
-		all = append(all, index{i.Name, t.Name, translate(definition)})
+		all = append(all, Index{i.Name, t.Name, translate(definition)})
 	}
 	return all
 }

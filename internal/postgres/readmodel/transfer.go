@@ -66,7 +66,7 @@ func importTable(
 	var before, after []string
 	if isOwner {
 		for _, i := range indexes(t) {
-			before, after = append(before, "DROP INDEX IF EXISTS tutti."+i.name), append(after, i.create())
+			before, after = append(before, "DROP INDEX IF EXISTS tutti."+i.Name), append(after, i.create("INDEX"))
 		}
 	}
 	if err := execAll(ctx, tx, before...); err != nil {
