@@ -471,7 +471,7 @@ func (c *Cluster) Health() Health {
 		h.Components["journal"], h.Ready = err.Error(), false
 	}
 	h.Components["disk"] = g.inner.DiskWarning() // low disk space does not affect readiness
-	if err := g.inner.Store().Err(); err != nil {
+	if err := g.inner.ReadModelErr(); err != nil {
 		h.Components["readModel"], h.Ready = err.Error(), false
 	}
 	if g.isRetired.Load() { // its partitions were stopped on purpose

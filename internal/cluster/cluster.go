@@ -197,7 +197,11 @@ func (c *Cluster) partitionOptions(number int32) partition.Options {
 		o.Traces = func(records []record.Record) { c.opts.Traces.Export(c.ID(), records) }
 	}
 	o.Feed = func(position int64, records []record.Record) error {
-		return c.store.Feed(projection.Batch{Partition: number, Position: position, Records: records})
+		err := c.store.Feed(projection.Batch{Partition: number, Position: position, Records: records})
+		if errors.Is(err, projection.ErrNotAcquired) { // see leader.unblockFeed
+			return nil
+		}
+		return err
 	}
 	o.OnJobsAvailable = func(queues []engine.JobQueue) { c.jobs.announce(number, queues) }
 	return o
@@ -283,5 +287,5 @@ func (c *Cluster) Err() error {
 	for _, h := range c.partitions() {
 		errs = append(errs, h.Err())
 	}
-	return errors.Join(append(errs, c.DatabaseErr(), c.JournalErr(), c.store.Err())...)
+	return errors.Join(append(errs, c.DatabaseErr(), c.JournalErr(), c.ReadModelErr())...)
 }

@@ -63,7 +63,8 @@ func (h *heartbeat) renew(ctx context.Context) (*database.Membership, error) {
 		h.healthySince = startedAt
 	}
 	removeExpired := startedAt.Sub(h.healthySince) > lease
-	isDraining := m.isStopping.Load() || m.c.disk.IsLow() || m.leaders.hasFailedRecently()
+	isStalled := m.stalls.update(startedAt.Sub(h.healthySince))
+	isDraining := isStalled || m.isStopping.Load() || m.c.disk.IsLow() || m.leaders.hasFailedRecently()
 	current, err := m.session.Leases.Renew(ctx, isDraining, removeExpired)
 	if h.failure.set(err) && m.ended.Err() == nil {
 		if err != nil {

@@ -60,6 +60,7 @@ func (l *leader) run(ctx context.Context) (err error) {
 	defer compaction.Wait()
 	defer compaction.Stop()
 	l.serve(ctx, p)
+	l.unblockFeed()
 	return l.handle.close()
 }
 
@@ -126,7 +127,7 @@ func (l *leader) catchUpReadModel(ctx context.Context) error {
 	store, number, head := l.m.c.store, l.handle.number, l.replica.Head().Last
 	position, err := store.Acquire(ctx, number)
 	if err != nil {
-		return err
+		return fmt.Errorf("%w: %w", errReadModelStalled, err)
 	}
 	for e, err := range l.m.session.Stream.Read(ctx, number, position) {
 		if err == nil {
@@ -183,6 +184,7 @@ func (l *leader) serve(ctx context.Context, p *partition.Partition) {
 	for wasClaimed := false; ; {
 		select {
 		case result := <-l.handovers:
+			l.unblockFeed()
 			requests := p.HandOver()
 			l.stopExport()
 			result <- requests
@@ -195,6 +197,14 @@ func (l *leader) serve(ctx context.Context, p *partition.Partition) {
 		case <-ctx.Done():
 		}
 		return
+	}
+}
+
+// unblockFeed lets the partition stop even if the queue of a stalled read model is full. The next leader projects the
+// dropped batches from the log.
+func (l *leader) unblockFeed() {
+	if l.m.c.ReadModelErr() != nil {
+		l.m.c.store.Release(l.handle.number)
 	}
 }
 

@@ -91,9 +91,10 @@ func (s *leaderSet) recordFailure(handle *partitionHandle, err error) {
 	service.Sleep(s.background.Context(), s.m.opts.Lease/3)
 }
 
-// isLocalFailure reports whether err comes from this node's disk, so that another node may do better.
+// isLocalFailure reports whether err comes from this node's disk or read model, so that another node may do better.
 func isLocalFailure(err error) bool {
-	return errors.As(err, new(*fs.PathError)) || errors.As(err, new(*state.StorageError))
+	return errors.As(err, new(*fs.PathError)) || errors.As(err, new(*state.StorageError)) ||
+		errors.Is(err, errReadModelStalled)
 }
 
 // hasFailedRecently reports whether the node should leave the partitions to others for now.

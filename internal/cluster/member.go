@@ -41,6 +41,8 @@ type DatabaseOptions struct {
 	// SnapshotBytes is the size of a partition's state changes between two snapshots. 0 means 4 to 16 MiB.
 	SnapshotBytes int64
 	Context       context.Context // optional; cancels Open
+
+	stallLimit time.Duration // for tests; see stallDetector
 }
 
 // member is the part of a node that exists only with a database. It lasts for one session.
@@ -61,6 +63,7 @@ type member struct {
 	follower   *follower
 	leaders    *leaderSet
 	visibility *visibility
+	stalls     *stallDetector
 	heads      *service.Coalescer[map[int32]journal.RowID]
 
 	changeImports *service.Coalescer[none]
@@ -95,6 +98,7 @@ func (c *Cluster) join() (err error) {
 		return m.session.Log.Heads(ctx)
 	})
 	m.heartbeat, m.follower, m.leaders, m.visibility = newHeartbeat(m), newFollower(m), newLeaderSet(m), newVisibility(m)
+	m.stalls = &stallDetector{m: m}
 	c.member, c.id = m, m.session.ClusterID
 	c.store, err = projection.Open(projection.Options{Backend: m.session.ReadModel, Logger: c.opts.Logger})
 	if err != nil {

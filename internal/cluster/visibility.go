@@ -3,7 +3,9 @@ package cluster
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
+	"slices"
 	"sync"
 
 	"github.com/tutti-io/tutti/internal/cluster/partition"
@@ -47,7 +49,8 @@ func (c *Cluster) WaitKeyVisible(ctx context.Context, key int64) error {
 	if c.member == nil {
 		return c.WaitVisible(ctx)
 	}
-	return c.member.visibility.wait(ctx, func(n int32) bool { return n == 1 || n == engine.PartitionOf(key) })
+	v := c.member.visibility
+	return v.explain(v.wait(ctx, func(n int32) bool { return n == 1 || n == engine.PartitionOf(key) }))
 }
 
 // flush waits until the read model has a local partition's acknowledged batches, and at least those up to position.
@@ -67,6 +70,15 @@ func (c *Cluster) flush(ctx context.Context, number int32, position int64) error
 type visibility struct {
 	m      *member
 	rounds *service.Coalescer[none]
+	lag    errorState // the last LagError since a round succeeded
+}
+
+// LagError is the cause of a wait for the read model that has timed out.
+type LagError struct{ Partitions []int32 }
+
+func (e *LagError) Error() string {
+	return fmt.Sprintf("the partitions %v have no leader that keeps their read model current: "+
+		"check /actuator/health on each node", e.Partitions)
 }
 
 func newVisibility(m *member) *visibility {
@@ -74,7 +86,11 @@ func newVisibility(m *member) *visibility {
 	v.rounds = service.NewCoalescer(m.background, func(ctx context.Context) (none, error) {
 		ctx, cancel := context.WithTimeout(ctx, 3*m.opts.Lease)
 		defer cancel()
-		return none{}, v.wait(ctx, func(int32) bool { return true })
+		err := v.wait(ctx, func(int32) bool { return true })
+		if err == nil {
+			v.lag.set(nil)
+		}
+		return none{}, err
 	})
 	return v
 }
@@ -84,9 +100,17 @@ func (v *visibility) waitForAll(ctx context.Context) error {
 	for {
 		_, err := v.rounds.Do(ctx)
 		if !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil || v.m.Err() != nil {
-			return err
+			return v.explain(err)
 		}
 	}
+}
+
+// explain adds the lagging partitions to a timeout.
+func (v *visibility) explain(err error) error {
+	if errors.Is(err, context.DeadlineExceeded) {
+		return errors.Join(err, v.lag.Err())
+	}
+	return err
 }
 
 // wait blocks until the read model has reached the current heads of the selected partitions.
@@ -108,7 +132,11 @@ func (v *visibility) wait(ctx context.Context, isSelected func(partition int32) 
 			return err
 		}
 		maps.DeleteFunc(missing, func(number int32, head int64) bool { return projected[number] >= head })
-		if len(missing) > 0 && !m.pause(ctx) {
+		if len(missing) == 0 {
+			break
+		}
+		v.lag.set(&LagError{slices.Sorted(maps.Keys(missing))})
+		if !m.pause(ctx) {
 			return errors.Join(ctx.Err(), m.Err())
 		}
 	}
@@ -120,7 +148,7 @@ func (v *visibility) wait(ctx context.Context, isSelected func(partition int32) 
 
 // flushLeaders calls each leader of the missing partitions once, and removes the partitions that are visible then.
 func (v *visibility) flushLeaders(ctx context.Context, missing projection.Positions) {
-	ctx, cancel := context.WithTimeout(ctx, v.m.opts.Lease)
+	ctx, cancel := context.WithTimeout(ctx, min(v.m.opts.Lease, DefaultLease))
 	defer cancel()
 	byLeader := map[*peer]projection.Positions{} // nil is this node
 	for _, h := range v.m.c.partitions() {

@@ -49,8 +49,12 @@ func (a *API) awaitVisibility(
 	if err := wait(ctx); err != nil {
 		cancel()
 		if errors.Is(err, context.DeadlineExceeded) {
+			advice := "retry later"
+			if lag, ok := errors.AsType[*cluster.LagError](err); ok {
+				advice = lag.Error()
+			}
 			err = problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded,
-				"the read model did not catch up with acknowledged commands within %v; retry later", a.options.RequestTimeout)
+				"the read model did not catch up with acknowledged commands within %v; %s", a.options.RequestTimeout, advice)
 		} else if !errors.Is(err, context.Canceled) {
 			err = problemf(http.StatusServiceUnavailable, "UNAVAILABLE",
 				"the read model cannot be read: %v; retry when the server is available", err)

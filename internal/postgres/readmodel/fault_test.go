@@ -99,6 +99,13 @@ func TestAmbiguousCommitTakesEffectOnce(t *testing.T) {
 	}
 }
 
+func TestWriteOnASilentConnectionIsRepeated(t *testing.T) {
+	n := connectWithFault(t, readmodeltest.URL(t), func(net.Conn, []byte) {})
+	n.write(2, 1, instance(instanceKey(2, 1), definition(1), "ACTIVE")...)
+	n.expectInstances("ACTIVE", 1)
+	n.expectUsage(1)
+}
+
 // stallInCommit returns a node that has sent half of a transaction, and holds its cursor and the dictionary locked.
 func stallInCommit(t *testing.T, url string) (node, net.Conn) {
 	stalled := make(chan net.Conn)

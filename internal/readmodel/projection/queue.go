@@ -278,7 +278,7 @@ func (s *Store) writeNext(ctx context.Context, retry *time.Timer) bool {
 			_ = w.changes.add(r) // Feed has refused kinds without a table
 		}
 	}
-	err := w.transaction(ctx, move, w.write)
+	err := s.writeBatches(ctx, move)
 	if err == nil && w.interner.dict.state.version > s.Dictionary().state.version {
 		err = s.Refresh(ctx)
 	}
@@ -307,6 +307,7 @@ func (s *Store) writeNext(ctx context.Context, retry *time.Timer) bool {
 	}
 	s.rows.Add(int64(w.changes.count))
 	s.queueBytes -= bytes
+	s.lastCommitAt = time.Now()
 	s.advance(move.To)
 	s.scheduleCheckpoint(int64(w.changes.count))
 	return true

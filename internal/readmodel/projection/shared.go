@@ -19,6 +19,7 @@ var (
 // Time limits of a shared store.
 const (
 	writeTimeout    = time.Minute      // for one write transaction
+	minWriteTimeout = 5 * time.Second  // see Store.batchTimeout
 	metadataTimeout = 10 * time.Second // for reading cursors, counters or the dictionary
 	closeTimeout    = time.Second      // for writing the queued batches in Close
 	countersMaxAge  = 10 * time.Second // of the other nodes' contribution to Store.Count
@@ -90,6 +91,41 @@ func (s *Store) Release(partition int32) {
 // isWriterOf reports whether the store writes a partition. The caller must hold s.mu.
 func (s *Store) isWriterOf(partition int32) bool {
 	return !s.IsShared() || s.acquired[partition] != nil
+}
+
+// batchTimeout returns the time limit for writing the next batches. It is short, so that a silent connection is
+// replaced before searches give up, and grows with the duration of the last attempt, so that slow writes succeed.
+func (s *Store) batchTimeout() time.Duration { return max(minWriteTimeout, 4*s.lastAttemptTime) }
+
+// writeBatches runs the transaction that stores the writer's changes.
+func (s *Store) writeBatches(ctx context.Context, move CursorMove) error {
+	if s.IsShared() {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, s.batchTimeout())
+		defer cancel()
+		defer func(began time.Time) { s.lastAttemptTime = time.Since(began) }(time.Now())
+	}
+	return s.writer.transaction(ctx, move, s.writer.write)
+}
+
+// StalledFor returns how long batches have been waiting without any write succeeding.
+func (s *Store) StalledFor() time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch {
+	case !s.oldest.IsZero():
+		return time.Since(laterTime(s.oldest, s.lastCommitAt))
+	case len(s.queue) > 0:
+		return time.Since(laterTime(s.queue[0].at, s.lastCommitAt))
+	}
+	return 0
+}
+
+// LastCommitAt returns when the store last wrote batches.
+func (s *Store) LastCommitAt() time.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.lastCommitAt
 }
 
 // readCursors returns the stored positions, and loads the dictionary entries that the rows up to them use.

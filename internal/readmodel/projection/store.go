@@ -54,8 +54,9 @@ type Store struct {
 	dict      atomic.Pointer[Dictionary]
 	watchers  atomic.Int64
 
-	writeContext context.Context // only that of a shared store can be canceled
-	abortWrites  context.CancelFunc
+	writeContext    context.Context // only that of a shared store can be canceled
+	abortWrites     context.CancelFunc
+	lastAttemptTime time.Duration // of writeBatches, even if it failed; only the writer goroutine uses it
 
 	metadata      *sql.DB       // nil unless the store is shared
 	committed     interner      // the readers' copy of a shared dictionary
@@ -79,6 +80,7 @@ type Store struct {
 	lingerEndedAt  time.Time     // when awaitMoreBatches last returned
 	lastWriteTime  time.Duration // of the last transaction; only the writer goroutine uses it
 	oldest         time.Time     // when the oldest batch in flight was fed; zero if there is none
+	lastCommitAt   time.Time
 	inFlight       int
 	err            error
 	damage         error // corruption that a query detected
