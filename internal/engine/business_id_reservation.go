@@ -227,8 +227,8 @@ func findMessageStart(tx *Tx, m *state.Message, processID string) (*Model, int32
 	return nil, 0
 }
 
-// businessIDHolder returns the key under which the business id of a root instance is indexed.
-func businessIDHolder(p *state.Process) int64 {
+// BusinessIDHolder returns the key under which the business id of a root instance is indexed.
+func BusinessIDHolder(p *state.Process) int64 {
 	if p.BusinessIDPartition == 0 {
 		return p.Key
 	}
@@ -241,8 +241,13 @@ func ReleaseBusinessID(tx *Tx, p *state.Process) {
 		freeBusinessID(tx, p.ScopedBusinessID(), p.Key)
 		return
 	}
-	newReservation(reservationRelease, p.ScopedBusinessID(), businessIDHolder(p)).send(tx, p.BusinessIDPartition)
+	newReservation(reservationRelease, p.ScopedBusinessID(), BusinessIDHolder(p)).send(tx, p.BusinessIDPartition)
 	p.BusinessIDPartition = 0
+}
+
+// CancelReservation frees a business id that its partition has reserved for holder.
+func CancelReservation(tx *Tx, id state.BusinessID, holder int64) {
+	newReservation(reservationRelease, id, holder).send(tx, tx.Subscriptions.partitionOf(id.ID))
 }
 
 // freeBusinessID removes a holder of id, and reserves the id for the message that has waited longest.

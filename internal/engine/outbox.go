@@ -52,6 +52,7 @@ const (
 	KindBatchItemRequest  = 21
 	kindBatchItemResult   = 22
 	kindReservation       = 30
+	KindTargetReservation = 31
 	kindStartLockRelease  = 40
 	kindPartitionSeed     = 41
 	kindRoutingChange     = 42

@@ -92,11 +92,11 @@ func (r *repartitioning) moveState() {
 				return
 			}
 			index := r.stateOf(p.BusinessID)
-			index.BusinessIDs.Remove(p.ScopedBusinessID(), businessIDHolder(p))
+			index.BusinessIDs.Remove(p.ScopedBusinessID(), BusinessIDHolder(p))
 			if p.BusinessIDPartition = 0; index != tx.State {
 				p.BusinessIDPartition = index.Partition()
 			}
-			index.BusinessIDs.Add(p.ScopedBusinessID(), businessIDHolder(p))
+			index.BusinessIDs.Add(p.ScopedBusinessID(), BusinessIDHolder(p))
 			tx.State.PutProcess(p)
 		})
 	}
@@ -146,6 +146,9 @@ func (r *repartitioning) moveQueuedMessages() {
 	}
 }
 
+// routedMessage is a message of another package whose receiver depends on the routing.
+type routedMessage interface{ Receiver(state.Routing) int32 }
+
 // readdress updates the sender of the message in s and returns its receiver, or 0 if that does not depend on routing.
 func (r *repartitioning) readdress(tx *Tx, s *Step) (to int32) {
 	if s.Op != opMessage {
@@ -168,6 +171,8 @@ func (r *repartitioning) readdress(tx *Tx, s *Step) (to int32) {
 		from, to := r.reservationRoute(m)
 		s.Key = int64(from)
 		return to
+	case routedMessage:
+		return m.Receiver(r.routing)
 	case *routingChange:
 		m.Routing = r.routing
 		s.Data = encodeMessage(m)

@@ -177,3 +177,79 @@ func TestMigrationTransfersMovedStartLock(t *testing.T) {
 	d.accept(&engine.CancelInstance{Key: key})
 	d.expectActive("B C")
 }
+
+func TestMigrationOfImportedInstanceMovesUniqueBusinessID(t *testing.T) {
+	d := newCommandDriver(t, 1, messageStartModel)
+	d.enableUniqueBusinessIDs()
+	target, _, _ := d.deploy(fileOf(t, "q.bpmn", "process q\nstart s -> user u"))
+	migrate := &migration.MigrateInstance{Key: d.create("A", `{}`), Target: target.Processes[0].Key,
+		Mapping: []migration.Mapping{{From: "u", To: "u"}}}
+	d.repartition(3)
+	inTarget := &engine.CreateInstance{ProcessID: "q", BusinessID: "A"}
+	rival := d.accept(inTarget).(*engine.Created).Key
+	d.reject(migrate, "INVALID_STATE")
+	d.reject(&engine.CreateInstance{ProcessID: "p", BusinessID: "A"}, "ALREADY_EXISTS")
+	d.accept(&engine.CancelInstance{Key: rival})
+
+	d.accept(migrate)
+	d.reject(inTarget, "ALREADY_EXISTS")
+	d.create("A", `{}`)
+	d.accept(&engine.CancelInstance{Key: migrate.Key})
+	d.accept(inTarget)
+}
+
+// TestRacingMigrationsKeepBusinessIDsUnique also checks that each gets a response and leaves no reservation behind.
+func TestRacingMigrationsKeepBusinessIDsUnique(t *testing.T) {
+	accepted := 0
+	for seed := range uint64(200) {
+		d := newCommandDriver(t, 1+int32(seed%3), messageStartModel)
+		d.enableUniqueBusinessIDs()
+		targets, _, _ := d.deploy(fileOf(t, "q.bpmn", "process q\nstart qs -> user u"),
+			fileOf(t, "r.bpmn", "process r\nstart rs -> user u"))
+		random, id := rand.New(rand.NewPCG(seed, 1)), fmt.Sprint(seed/3)
+		d.shuffle, d.skipChecks = random, true
+		var migrations []uint64
+		for i := range 100 {
+			roots, inUse := d.activeRoots(), map[string]bool{}
+			for _, key := range roots {
+				p := d.partition(engine.PartitionOf(key)).state().Process(key)
+				if inUse[p.ProcessID] {
+					t.Fatalf("seed %d: the business id of %+v is in use twice", seed, p)
+				}
+				inUse[p.ProcessID] = true
+			}
+			switch action, target := random.IntN(16), targets.Processes[random.IntN(2)]; {
+			case action == 0:
+				d.submit(&engine.PublishMessage{Name: "m", CorrelationKey: fmt.Sprint(i), BusinessID: id})
+			case action == 1:
+				d.submit(&engine.CreateInstance{ProcessID: target.ID, BusinessID: id})
+			case action == 2 && len(d.partitions) < 7 && random.IntN(2) == 0:
+				d.repartition(len(d.partitions) + 1 + random.IntN(3))
+			case action == 3 && len(roots) > 0:
+				d.submit(&engine.CancelInstance{Key: roots[random.IntN(len(roots))]})
+			case action < 7 && len(roots) > 0:
+				key := roots[random.IntN(len(roots))]
+				migrations = append(migrations, d.send(engine.PartitionOf(key), &migration.MigrateInstance{
+					Key: key, Target: target.Key, Mapping: []migration.Mapping{{From: "u", To: "u"}}})...)
+			case action%2 == 0:
+				d.tickOne()
+			default:
+				d.deliverOne()
+			}
+		}
+		d.wait(1)
+		for _, request := range migrations {
+			if reply, ok := d.replies[request]; !ok {
+				t.Fatalf("seed %d: a migration got no response", seed)
+			} else if reply.rejection == nil {
+				accepted++
+			}
+		}
+		if left, err := d.cancelAll(); err != nil || len(left) > 0 {
+			t.Fatalf("seed %d: %v %q", seed, err, left)
+		}
+	}
+	if accepted == 0 {
+		t.Error("no migration was accepted")
+	}
+}

@@ -128,6 +128,32 @@ func TestDatabaseImportAndBack(t *testing.T) {
 	o.expectCompleted(6)
 }
 
+func TestDatabaseImportedInstanceWithUniqueBusinessIDCanBeMigrated(t *testing.T) {
+	o := startOperated(t, func(c *config.Config) { c.Data, c.UniqueBusinessIDs = t.TempDir(), true })
+	keyIn := func(response, field string) string {
+		_, rest, _ := strings.Cut(response, `"`+field+`":"`)
+		key, _, _ := strings.Cut(rest, `"`)
+		return key
+	}
+	o.upload("/v2/deployments", "resources", waitingProcess, 200)
+	other := o.upload("/v2/deployments", "resources", strings.Replace(waitingProcess, `id="w"`, `id="other"`, 1), 200)
+	o.startWaiting("a", 200)
+	instance := keyIn(o.expect("POST /v2/process-instances/search", "{}", 200), "processInstanceKey")
+	o.mustStop()
+	database := pgtest.URL(t)
+	expectOutput(t, "Restored", "restore", "--database", database, "--partitions", "3", o.cfg.Data)
+
+	o = o.startSibling(database, t.TempDir())
+	o.expect("POST /v2/process-instances/"+instance+"/migration", fmt.Sprintf(`{"targetProcessDefinitionKey":%q,
+		"mappingInstructions":[{"sourceElementId":"t","targetElementId":"t"}]}`, keyIn(other, "processDefinitionKey")), 204)
+	const sameID = `{"processDefinitionId":"other","businessId":"a","variables":{"k":"b"}}`
+	o.expect("POST /v2/process-instances", sameID, 409)
+	o.publish("a", 200)
+	o.expectCompleted(1)
+	o.expect("POST /v2/process-instances", sameID, 200)
+	o.startWaiting("a", 200)
+}
+
 func TestDatabaseImportIsAtomicAndKeepsUndeliveredEvents(t *testing.T) {
 	const created = "process-instance.created"
 	o, r := startExporting(t, func(*config.Config, *config.Exporter) {})

@@ -33,6 +33,8 @@ func newMessage(kind byte) engine.PartitionMessage {
 		return new(deployment.Uninstall)
 	case engine.KindReplication:
 		return new(globaltables.Replication)
+	case engine.KindTargetReservation:
+		return new(migration.Reservation)
 	case engine.KindBatchItemRequest:
 		return new(batchop.ItemRequest)
 	}

@@ -60,11 +60,7 @@ func (m *plan) moveProcess() {
 	if p.CorrelationKey != "" && p.ProcessID != m.to.Definition.ID {
 		engine.ReleaseStartLock(tx, p, m.from, m.to.Definition.ID)
 	}
-	if id := p.ScopedBusinessID(); id.ID != "" && p.Parent == 0 && id.ProcessID != m.to.Definition.ID {
-		engine.ReleaseBusinessID(tx, p)
-		id.ProcessID = m.to.Definition.ID
-		tx.State.BusinessIDs.Add(id, p.Key)
-	}
+	m.moveBusinessID(p)
 	p.ProcessID = m.to.Definition.ID
 	var after []int32
 	for _, i := range p.TerminateAfter {

@@ -38,6 +38,8 @@ type Progress struct {
 	Item      engine.BatchItemResult
 	Operation string // operation for the audit log; empty if not audited
 	Actor     identity.Ref
+
+	Reserved reservedID // until the instance holds it
 }
 
 // Fields implements codec.Fields.
@@ -57,10 +59,12 @@ func (progress *Progress) Fields(c *codec.Codec) {
 		c.String((*string)(&progress.Actor.Type))
 		c.String(&progress.Actor.ID)
 	})
+	c.Nested(progress.Reserved.Fields)
 }
 
 // respond sends the result to the client or batch operation that requested the migration.
 func (progress *Progress) respond(tx *engine.Tx, rejection *engine.Rejection) {
+	progress.Reserved.cancel(tx)
 	if progress.ReportTo != 0 {
 		progress.Item.SetRejection(rejection)
 		tx.Send(progress.ReportTo, &progress.Item)
@@ -69,19 +73,21 @@ func (progress *Progress) respond(tx *engine.Tx, rejection *engine.Rejection) {
 	tx.Reply(progress.Request, nil, rejection)
 }
 
-// startIncremental starts a migration that is too large for one command.
-func (m *plan) startIncremental(c *MigrateInstance, call engine.Call) {
-	progress := &Progress{
-		From:      m.from.Definition.Key,
+func (c *MigrateInstance) newProgress(call engine.Call) *Progress {
+	return &Progress{
 		To:        c.Target,
 		Mapping:   c.Mapping,
-		Starting:  slices.Sorted(maps.Keys(m.starting)),
 		Request:   call.Request,
 		ReportTo:  c.reportTo,
 		Item:      c.item,
 		Operation: call.Operation,
 		Actor:     call.Caller.Ref,
 	}
+}
+
+// startIncremental starts a migration that does not finish within its command.
+func (m *plan) startIncremental(progress *Progress) {
+	progress.From, progress.Starting = m.from.Definition.Key, slices.Sorted(maps.Keys(m.starting))
 	m.scheduleNext(progress)
 }
 
@@ -119,7 +125,7 @@ func Continue(tx *engine.Tx, s engine.Step) {
 
 // checkNext validates the next chunk. After the last chunk it accepts the migration, which can then no longer fail.
 func (m *plan) checkNext(progress *Progress) *engine.Rejection {
-	m.problems = progress.Problems
+	m.problems, m.reserved = progress.Problems, progress.Reserved
 	next := m.nextChunk(progress)
 	for _, n := range next {
 		m.check(n)
@@ -156,7 +162,7 @@ func (m *plan) accept(progress *Progress) {
 	m.moveProcess()
 	m.moveSteps()
 	m.move(m.prepare(m.root, m.target(m.root.Element)))
-	progress.Moving, progress.Last = true, m.root.Instance.Key
+	progress.Moving, progress.Last, progress.Reserved = true, m.root.Instance.Key, reservedID{}
 }
 
 // moveNext moves the next chunk, and responds after the last one.

@@ -43,6 +43,7 @@ type plan struct {
 	starting   map[int64]bool // scopes whose start event is not activated yet
 	visited    int            // number of element instances examined
 	problems   []string
+	reserved   reservedID
 }
 
 // instanceMove is the planned migration of one element instance.
@@ -56,6 +57,28 @@ type instanceMove struct {
 
 // Execute implements engine.Command.
 func (c *MigrateInstance) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+	m, r := c.loadPlan(tx)
+	if r != nil {
+		return nil, r
+	}
+	m.addSubtree(m.root)
+	switch progress := c.newProgress(call); {
+	case len(m.problems) == 0 && m.requestReservation(progress):
+		return engine.DeferredReply{AuditsLater: true}, nil
+	case m.visited > tx.Scheduler.InlineLimit():
+		m.startIncremental(progress)
+		return engine.DeferredReply{AuditsLater: true}, nil
+	}
+	m.planSteps()
+	if r := m.rejection(); r != nil {
+		return nil, r
+	}
+	m.apply()
+	return nil, nil
+}
+
+// loadPlan validates the command and returns a plan with the mapping and the queued steps.
+func (c *MigrateInstance) loadPlan(tx *engine.Tx) (*plan, *engine.Rejection) {
 	if len(c.Mapping) == 0 {
 		return nil, RejectEmptyPlan()
 	}
@@ -77,19 +100,7 @@ func (c *MigrateInstance) Execute(tx *engine.Tx, call engine.Call) (any, *engine
 	if r := m.loadMapping(c.Mapping); r != nil {
 		return nil, r
 	}
-	if r := m.loadSteps(); r != nil {
-		return nil, r
-	}
-	if m.addSubtree(n); m.visited > tx.Scheduler.InlineLimit() {
-		m.startIncremental(c, call)
-		return engine.DeferredReply{AuditsLater: true}, nil
-	}
-	m.planSteps()
-	if r := m.rejection(); r != nil {
-		return nil, r
-	}
-	m.apply()
-	return nil, nil
+	return m, m.loadSteps()
 }
 
 // RejectEmptyPlan returns the rejection for a migration without mapping instructions.
@@ -129,18 +140,10 @@ func (m *plan) checkUniqueness() {
 		m.addProblem("Process '%s' already has an active instance that a message with the correlation key '%s' started.",
 			target, p.CorrelationKey)
 	}
-	id := p.ScopedBusinessID()
-	id.ProcessID = target
-	switch {
-	case id.ID == "" || p.Parent != 0 || !m.tx.Options().UniqueBusinessIDs:
-	case p.BusinessIDPartition != 0:
-		m.addProblem("The instance's unique business id '%s' is reserved on another partition, because a message "+
-			"started it or it was imported. It can only be migrated to another version of process '%s'.",
-			id.ID, p.ProcessID)
-	case m.tx.State.BusinessIDs.Holder(id) != 0:
-		m.addProblem("Process '%s' already has an active instance with the business id '%s'.", target, p.BusinessID)
-	}
+	m.checkBusinessID(p)
 }
+
+const notMigrated = "Process instance %d was not migrated, because of these errors:\n"
 
 // rejection runs the final checks and returns a rejection that lists the problems, or nil if there are none.
 func (m *plan) rejection() *engine.Rejection {
@@ -148,8 +151,7 @@ func (m *plan) rejection() *engine.Rejection {
 	if len(m.problems) == 0 {
 		return nil
 	}
-	return engine.Reject(engine.InvalidState, "Process instance %d was not migrated, because of these errors:\n%s",
-		m.root.Instance.Key, strings.Join(m.problems, "\n"))
+	return engine.Reject(engine.InvalidState, notMigrated+"%s", m.root.Instance.Key, strings.Join(m.problems, "\n"))
 }
 
 // loadMapping validates the mapping instructions and stores them in the plan.
