@@ -93,15 +93,6 @@ func (c *Cluster) join(ctx context.Context) (err error) {
 	return nil
 }
 
-func (g *generation) hasSessionEnded() bool {
-	select {
-	case <-g.inner.SessionEnded():
-		return true
-	default:
-		return false
-	}
-}
-
 // rejoinLoop replaces each generation whose session has ended, until the cluster is closed.
 func (c *Cluster) rejoinLoop() {
 	for !c.background.IsStopping() {
@@ -143,7 +134,7 @@ func (d sharedDatabase) Administer(ctx context.Context, change func(database.Adm
 	if err := g.inner.Administer(ctx, change); err != nil {
 		return err
 	}
-	if !g.hasSessionEnded() {
+	if !g.inner.HasSessionEnded() {
 		return nil
 	}
 	select {

@@ -44,7 +44,7 @@ func (c *Cluster) enter(ctx context.Context) (*generation, *engine.Rejection) {
 	for {
 		g, joinErr := c.serving.Load(), c.joinErr.Load()
 		switch {
-		case c.options.Database != nil && joinErr == nil && g.hasSessionEnded() && !c.background.IsStopping():
+		case c.options.Database != nil && joinErr == nil && g.inner.HasSessionEnded() && !c.background.IsStopping():
 			// The generation is about to be replaced.
 		case g.gate.enter():
 			return g, nil

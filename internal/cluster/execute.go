@@ -51,13 +51,13 @@ func (c *Cluster) startBatchSearches(keys []int64) {
 func (c *Cluster) Execute(
 	ctx context.Context, principal identity.Principal, cmd engine.Command,
 ) (response any, err error) {
-	if _, isPoll := cmd.(*engine.ActivateJobs); isPoll && isClosed(c.SessionEnded()) {
-		return &engine.Activated{}, nil // see activateJobs
+	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
+	if poll, ok := cmd.(*engine.ActivateJobs); ok {
+		return c.activateJobs(ctx, caller, poll)
 	}
 	if err := c.DatabaseErr(); err != nil {
 		return nil, unavailable(err)
 	}
-	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
 	switch route := commands.TraitsOf(cmd).Route; route.To {
 	case commands.AnyPartition:
 		return c.creations.nextPartition(c).Do(ctx, caller, cmd)
@@ -73,10 +73,6 @@ func (c *Cluster) Execute(
 		return c.changeGlobals(ctx, func() (any, error) { return c.partitions()[0].Do(ctx, caller, cmd) })
 	case commands.AllPartitions:
 		return c.changeGlobals(ctx, func() (any, error) { return c.executeOnAll(ctx, caller, cmd) })
-	case commands.Gather:
-		if jobs, ok := cmd.(*engine.ActivateJobs); ok {
-			return c.activateJobs(ctx, caller, jobs)
-		}
 	}
 	return nil, fmt.Errorf("%T is an internal command and cannot be routed", cmd)
 }

@@ -254,6 +254,9 @@ func (c *Cluster) SessionEnded() <-chan struct{} {
 	return c.member.ended.Done()
 }
 
+// HasSessionEnded reports whether the channel of SessionEnded is closed.
+func (c *Cluster) HasSessionEnded() bool { return c.member != nil && c.member.ended.Err() != nil }
+
 // HasDatabase reports whether the node is a member of a cluster on a database.
 func (c *Cluster) HasDatabase() bool { return c.member != nil }
 
