@@ -2,6 +2,7 @@ package tutti
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
@@ -11,7 +12,7 @@ import (
 
 // Now returns the cluster time, by which timers fire.
 func (c *Cluster) Now(ctx context.Context) (now time.Time, err error) {
-	err = c.withNode(ctx, func(node *cluster.Cluster) error {
+	err = c.withNode(ctx, always, func(node *cluster.Cluster) error {
 		err := node.WaitApplied(ctx)
 		now = time.UnixMilli(node.Now())
 		return err
@@ -22,7 +23,7 @@ func (c *Cluster) Now(ctx context.Context) (now time.Time, err error) {
 // AdvanceClock adds milliseconds, which may be negative, to the cluster time and waits until the due timers have fired.
 // A running clock keeps running, and a pinned clock stays pinned. The change survives a restart.
 func (c *Cluster) AdvanceClock(ctx context.Context, millis int64) error {
-	return c.withNode(ctx, func(node *cluster.Cluster) error { return node.AdvanceClock(ctx, millis) })
+	return c.withNode(ctx, wasNotExecuted, func(node *cluster.Cluster) error { return node.AdvanceClock(ctx, millis) })
 }
 
 // PinClock stops the cluster's clock at a time and waits until the due timers have fired.
@@ -39,18 +40,34 @@ func (c *Cluster) ResetClock(ctx context.Context) error {
 }
 
 func (c *Cluster) setClock(ctx context.Context, cmd engine.Command) error {
-	return c.withNode(ctx, func(node *cluster.Cluster) error {
+	return c.withNode(ctx, always, func(node *cluster.Cluster) error {
 		_, err := node.Execute(ctx, identity.Principal{}, cmd)
 		return err
 	})
 }
 
-// withNode admits use like a request, so that it waits for a running purge or restore.
-func (c *Cluster) withNode(ctx context.Context, use func(*cluster.Cluster) error) error {
-	g, rejection := c.enter(ctx)
-	if rejection != nil {
-		return rejection
+// withNode admits use like a request, so that it waits for a running purge or restore. On a database, the node may
+// learn of one only through the failure of use, which is then repeated on the next generation if canRepeat allows it.
+func (c *Cluster) withNode(ctx context.Context, canRepeat func(error) bool, use func(*cluster.Cluster) error) error {
+	for previous := (*generation)(nil); ; {
+		g, rejection := c.enter(ctx)
+		if rejection != nil {
+			return rejection
+		}
+		err := func() error {
+			defer g.gate.inFlight.Done()
+			return use(g.inner)
+		}()
+		if err == nil || g == previous || !g.inner.HasSessionEnded() || !canRepeat(err) {
+			return err
+		}
+		previous = g
 	}
-	defer g.gate.inFlight.Done()
-	return use(g.inner)
+}
+
+func always(error) bool { return true }
+
+func wasNotExecuted(err error) bool {
+	rejection, ok := errors.AsType[*engine.Rejection](err)
+	return ok && rejection.Code == engine.Unavailable
 }

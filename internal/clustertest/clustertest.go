@@ -22,13 +22,6 @@ const Lease = time.Minute
 // UsesDatabase reports whether the suite runs on PostgreSQL.
 func UsesDatabase() bool { return readmodeltest.IsSelected() }
 
-// SkipOnDatabase skips a test that is specific to a single node.
-func SkipOnDatabase(t testing.TB, reason string) {
-	if UsesDatabase() {
-		t.Skip(reason)
-	}
-}
-
 var urlByDir sync.Map
 
 // URL returns the database that stands in for a data directory. An empty dir gets a new database each time.

@@ -232,8 +232,7 @@ func TestPurgeUnderLoadKeepsJobStreamOpen(t *testing.T) {
 		load.Go(func() {
 			for ctx.Err() == nil {
 				got, text := o.send(request, body)
-				readsDatabase := clustertest.UsesDatabase() && strings.HasSuffix(request, "/clock")
-				isInterrupted := (got == 503 || got == 504) && (strings.Contains(request, "/v2/") || readsDatabase)
+				isInterrupted := (got == 503 || got == 504) && strings.Contains(request, "/v2/")
 				if got != 200 && !isInterrupted {
 					t.Errorf("%s: %d %s", request, got, text)
 					return
@@ -243,6 +242,8 @@ func TestPurgeUnderLoadKeepsJobStreamOpen(t *testing.T) {
 	}
 	for range 3 {
 		o.expect("POST /actuator/cluster/purge", "", 202)
+		o.expect("DELETE /actuator/clock", "", 200)
+		o.expect("POST /actuator/clock/add", `{"offsetMilli":1}`, 200)
 		o.deploy()
 		instance := o.startInstance()
 		job, err := stream.Recv()

@@ -249,3 +249,17 @@ func TestDatabaseGrowsAndRestoresOnlineFromBucket(t *testing.T) {
 	a.publish("a", 200)
 	b.expectCompleted(1)
 }
+
+// Camunda Process Test sends these requests between tests, and a load balancer may choose any node for each.
+func TestDatabaseClockIsAvailableOnAnotherNodeAfterAPurge(t *testing.T) {
+	database := pgtest.URL(t)
+	a := startOperated(t, func(c *config.Config) {
+		c.Database, c.Data, c.Partitions, c.TestEndpoints, c.Lease = database, t.TempDir(), 3, true, 20*time.Second
+	})
+	b := a.startSibling(database, t.TempDir())
+	for _, request := range []string{"DELETE /actuator/clock", "GET /actuator/clock", "POST /actuator/clock/add"} {
+		a.expect("POST /actuator/cluster/purge", "", 202)
+		b.expect(request, `{"offsetMilli":1}`, 200)
+		a.expect(request, `{"offsetMilli":1}`, 200)
+	}
+}

@@ -225,9 +225,14 @@ func TestBatchOperationHidesUnreadableItems(t *testing.T) {
 // TestBatchOperationResumesSearchAfterRestart also checks that the creator's permissions apply, that no item is
 // repeated and that newer instances are excluded.
 func TestBatchOperationResumesSearchAfterRestart(t *testing.T) {
-	clustertest.SkipOnDatabase(t, "another node adopts a search only after minutes")
 	options := cluster.Options{Dir: t.TempDir(), Partitions: 2, Checks: identity.Checks{Authorizations: true}}
-	s := open(t, options, APIOptions{Protected: true})
+	openOnlyNode := func() *testServer {
+		if clustertest.UsesDatabase() {
+			return openNodes(t, 1, options, APIOptions{Protected: true})[0]
+		}
+		return openNode(t, options, APIOptions{Protected: true})
+	}
+	s := openOnlyNode()
 	s.as("").runScript(`POST /setup/user {"username":"ada","password":"secret"} -> 201 ada`)
 	ada, bob := s.as("ada"), identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
@@ -267,13 +272,15 @@ func TestBatchOperationResumesSearchAfterRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	s = open(t, options, APIOptions{Protected: true})
+	s = openOnlyNode()
 	ada = s.as("ada")
 	if state := ada.must("GET", "/batch-operations/"+created.BatchOperationKey, "").text("state"); state != "ACTIVE" {
 		t.Errorf("after the restart the batch operation is %s", state)
 	}
 	start("plain", 1)
-	if err := NewAPI(s.cluster, APIOptions{}).ResumeBatchOperations(); err != nil {
+	if api = NewAPI(s.cluster, APIOptions{}); s.cluster.HasDatabase() { // two periodic checks that see no progress
+		api.batches().adoptStalledSearches(api.batches().adoptStalledSearches(nil))
+	} else if err := api.ResumeBatchOperations(); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := s.cluster.WaitIdle(t.Context()); err != nil {

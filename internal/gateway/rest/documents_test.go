@@ -18,7 +18,6 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
@@ -193,7 +192,6 @@ func TestDocumentsOnFullDisk(t *testing.T) {
 }
 
 func TestLargeDocumentIsStreamed(t *testing.T) {
-	clustertest.SkipOnDatabase(t, "the driver allocates a copy of each chunk")
 	s := open(t, cluster.Options{Dir: t.TempDir()}, APIOptions{})
 	s.checkLargeDocument(t, cluster.LocalDocumentStore)
 }
@@ -219,7 +217,9 @@ func (s *testServer) checkLargeDocument(t *testing.T, store string) {
 	runtime.ReadMemStats(&before)
 	a := send(size)
 	runtime.ReadMemStats(&after)
-	if s.expect(a, 201, fmt.Sprintf(`"size":%d`, size)); after.TotalAlloc-before.TotalAlloc > size/2 {
+	s.expect(a, 201, fmt.Sprintf(`"size":%d`, size))
+	copiesChunks := s.cluster.HasDatabase() && store == cluster.LocalDocumentStore // in the driver, one at a time
+	if !copiesChunks && after.TotalAlloc-before.TotalAlloc > size/2 {
 		t.Errorf("%d MiB were allocated for one in %s", (after.TotalAlloc-before.TotalAlloc)>>20, store)
 	}
 	response, err := s.client.Get(s.url + "/documents/" + a.text("documentId") + "?contentHash=" + a.text("contentHash") +

@@ -16,7 +16,6 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/cluster/database"
 	"github.com/tutti-io/tutti/internal/cluster/maintenance"
-	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/storage/backup"
@@ -202,9 +201,8 @@ func TestRestorePermissionAllowsModeChange(t *testing.T) {
 
 // TestRestoreRequests covers the selection and the status. The server command's tests replace real data.
 func TestRestoreRequests(t *testing.T) {
-	clustertest.SkipOnDatabase(t, "the test builds the controller of a single node")
 	forBothBases(t, func(t *testing.T, below func(string) string) {
-		s := open(t, cluster.Options{Dir: t.TempDir()}, APIOptions{})
+		s := openNode(t, cluster.Options{Dir: t.TempDir()}, APIOptions{}) // the controller is that of a data directory
 		running, finish := context.WithCancel(t.Context())
 		defer finish()
 		s = s.withOptions(APIOptions{Maintenance: newController(t, maintenance.Options{

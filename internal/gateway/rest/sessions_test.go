@@ -8,12 +8,12 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/clustertest"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
@@ -139,7 +139,6 @@ func TestSessionLifecycle(t *testing.T) {
 }
 
 func TestSessionCountIsLimited(t *testing.T) {
-	clustertest.SkipOnDatabase(t, "10,000 logins take too long")
 	s := openProtected(t)
 	_, sessions := s.browse(APIOptions{Protected: true})
 	r, err := http.NewRequest("GET", "/", nil)
@@ -154,7 +153,7 @@ func TestSessionCountIsLimited(t *testing.T) {
 	}
 	enter := func(principal string) {
 		if p := sessions.startSession(httptest.NewRecorder(), r, identity.Session{Username: principal}); p != nil {
-			t.Fatal(p)
+			t.Error(p)
 		}
 	}
 	for range 200 {
@@ -163,9 +162,16 @@ func TestSessionCountIsLimited(t *testing.T) {
 	if n := open(); n != 100 {
 		t.Errorf("one user has %d sessions, want 100", n)
 	}
-	for i := range globaltables.MaxSessions {
-		enter(fmt.Sprint(i))
+	const browsers = 16 // concurrent logins share a commit
+	var logins sync.WaitGroup
+	for first := range browsers {
+		logins.Go(func() {
+			for i := first; i < globaltables.MaxSessions && !t.Failed(); i += browsers {
+				enter(fmt.Sprint(i))
+			}
+		})
 	}
+	logins.Wait()
 	if n := open(); n != globaltables.MaxSessions {
 		t.Errorf("%d sessions are open, want %d", n, globaltables.MaxSessions)
 	}
