@@ -53,7 +53,7 @@ func (c *Cluster) Execute(
 ) (response any, err error) {
 	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
 	if poll, ok := cmd.(*engine.ActivateJobs); ok {
-		return c.activateJobs(ctx, caller, poll)
+		return c.jobs.execute(ctx, caller, poll)
 	}
 	if err := c.DatabaseErr(); err != nil {
 		return nil, unavailable(err)

@@ -181,3 +181,22 @@ func (jp *jobPoller) handleHint(_ context.Context, from int64, queue engine.JobQ
 	jp.polls.announce(queues)
 	return none{}, nil
 }
+
+// execute activates jobs. A retired node responds with none instead of an error, so that job streams stay open.
+func (jp *jobPoller) execute(
+	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs,
+) (jobs *engine.Activated, err error) {
+	c := jp.c
+	switch cause := c.DatabaseErr(); {
+	case cause != nil:
+		err = unavailable(cause)
+	case c.isRecovering.Load():
+		return nil, partition.ErrPaused
+	default:
+		jobs, err = jp.activateJobs(ctx, caller, cmd)
+	}
+	if err != nil && (c.isRetired.Load() || c.HasSessionEnded()) {
+		return &engine.Activated{}, nil
+	}
+	return jobs, err
+}

@@ -88,24 +88,6 @@ func (c *Cluster) checkWritable() error {
 	return nil
 }
 
-// activateJobs activates jobs. A retired node responds with none instead of an error, so that job streams stay open.
-func (c *Cluster) activateJobs(
-	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs,
-) (jobs *engine.Activated, err error) {
-	switch cause := c.DatabaseErr(); {
-	case cause != nil:
-		err = unavailable(cause)
-	case c.isRecovering.Load():
-		return nil, partition.ErrPaused
-	default:
-		jobs, err = c.jobs.activateJobs(ctx, caller, cmd)
-	}
-	if err != nil && (c.isRetired.Load() || c.HasSessionEnded()) {
-		return &engine.Activated{}, nil
-	}
-	return jobs, err
-}
-
 // backupWriter fails once the node is retired, because its successor deletes the files that are being archived.
 type backupWriter struct {
 	io.Writer

@@ -36,7 +36,7 @@ func (c *Cluster) WaitVisible(ctx context.Context) error {
 		return c.member.visibility.waitForAll(ctx)
 	}
 	for _, h := range c.partitions() {
-		if err := c.flush(ctx, h.number, 0); err != nil {
+		if err := h.flush(ctx, 0); err != nil {
 			return err
 		}
 	}
@@ -54,15 +54,15 @@ func (c *Cluster) WaitKeyVisible(ctx context.Context, key int64) error {
 }
 
 // flush waits until the read model has a local partition's acknowledged batches, and at least those up to position.
-func (c *Cluster) flush(ctx context.Context, number int32, position int64) error {
-	p := c.localPartition(number)
+func (h *partitionHandle) flush(ctx context.Context, position int64) error {
+	p := h.local.Load()
 	if p == nil {
 		return partition.ErrStopped
 	}
 	if err := p.WaitScheduled(ctx); err != nil {
 		return err
 	}
-	return c.store.Wait(ctx, number, max(position, p.Position()))
+	return h.c.store.Wait(ctx, h.number, max(position, p.Position()))
 }
 
 // visibility provides read-your-writes consistency across nodes. The heads of the logs say what must be visible, so a
@@ -187,7 +187,11 @@ func (v *visibility) flushLeader(ctx context.Context, leader *peer, heads projec
 
 func (v *visibility) handleFlush(ctx context.Context, _ int64, heads projection.Positions) (none, error) {
 	for number, head := range heads {
-		if err := v.m.c.flush(ctx, number, head); err != nil {
+		h, err := v.m.c.handleOf(ctx, number)
+		if err == nil {
+			err = h.flush(ctx, head)
+		}
+		if err != nil {
 			return none{}, err
 		}
 	}
