@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/netip"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -352,7 +353,13 @@ func (g *generation) buildHandler(o Options) (err error) {
 	routes = g.api.SavedFilters("/console/saved-filters", routes)
 	routes = g.api.Permissions("/console/permissions", routes)
 	routes = g.api.Exporters("/console/exporters", routes)
-	g.handler = g.api.Sessions(routes)
+	g.handler = g.api.Sessions(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasPrefix(r.URL.Path, "/console") {
+			routes.ServeHTTP(w, r)
+		} else { // API requests skip the chain of private routes
+			g.console.ServeHTTP(w, r)
+		}
+	}))
 	return nil
 }
 

@@ -64,6 +64,7 @@ type Engine struct {
 	firstWaitingJoin map[int64]int32                   // by scope: lowest gateway that may hold tokens
 	expensive        map[any]int                       // remaining penalty by definition or decision
 	payloadBuffer    []byte                            // scratch space of Variables.visible
+	expectedRecords  int                               // moving average of the records per transaction
 	newJobs          bool                              // jobs became activatable since the last CheckIdle
 
 	foregroundCursor int64 // lowest ticket that may be waiting in the foreground lane

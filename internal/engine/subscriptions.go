@@ -121,16 +121,23 @@ func (ss *Subscriptions) closeAll(n *Node) {
 
 // CloseMatching closes the subscriptions and timers of n whose event satisfies the predicate.
 func (ss *Subscriptions) CloseMatching(n *Node, matches func(*bpmn.Element) bool) {
+	// Scanning an index is expensive even if it has no entries. A placeholder model does not know its events.
+	isPlaceholder := n.Model.parseErr != nil
+	hasTimers, hasSignals := isPlaceholder, isPlaceholder
 	for _, el := range CatchEvents(n.Element) {
+		hasTimers = hasTimers || el.Event == bpmn.TimerEvent
+		hasSignals = hasSignals || el.Event == bpmn.SignalEvent
 		if el.Event == bpmn.MessageEvent && matches(el) {
 			if s := ss.tx.State.Subscriptions.ProcessSub(n.Instance.Key, int32(el.Index)); s != nil {
 				ss.closeMessage(s)
 			}
 		}
 	}
-	for _, t := range ss.tx.State.TimersOf(n.Instance.Key) {
-		if matches(n.Model.Process.Elements[t.Element]) {
-			ss.tx.State.DeleteTimer(t)
+	if hasTimers {
+		for _, t := range ss.tx.State.TimersOf(n.Instance.Key) {
+			if matches(n.Model.Process.Elements[t.Element]) {
+				ss.tx.State.DeleteTimer(t)
+			}
 		}
 	}
 	if p := ss.tx.Instances.Process(n.Instance.Process); p != nil && p.Conditions > 0 {
@@ -141,9 +148,11 @@ func (ss *Subscriptions) CloseMatching(n *Node, matches func(*bpmn.Element) bool
 			}
 		}
 	}
-	for _, s := range ss.tx.State.Subscriptions.SignalsOf(n.Instance.Key, 0) {
-		if matches(n.Model.Process.Elements[s.Element]) {
-			ss.tx.State.Subscriptions.DeleteSignal(s)
+	if hasSignals {
+		for _, s := range ss.tx.State.Subscriptions.SignalsOf(n.Instance.Key, 0) {
+			if matches(n.Model.Process.Elements[s.Element]) {
+				ss.tx.State.Subscriptions.DeleteSignal(s)
+			}
 		}
 	}
 }

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -40,13 +41,17 @@ type Tx struct {
 	out         Outcome
 }
 
+// maxExpectedRecords limits the number of records for which a transaction allocates space in advance.
+const maxExpectedRecords = 256
+
 // Begin starts a transaction on st. now is the system time in Unix milliseconds.
 func (e *Engine) Begin(st *state.Tx, now int64) *Tx {
 	tx := &Tx{engine: e, State: st, systemTime: now, meta: st.Meta()}
 	tx.Scheduler = Scheduler{tx: tx, stepLimit: e.tuning.StepLimit, queues: map[int64]*stepQueue{}}
 	tx.Instances = Instances{tx: tx, cache: map[int64]*cachedInstance{}, processes: map[int64]*state.Process{}}
 	tx.Jobs = Jobs{tx: tx, announced: map[JobQueue]bool{}}
-	tx.Records = Records{tx: tx, index: map[recordID]int{}}
+	tx.Records = Records{tx: tx, index: make(map[recordID]int, e.expectedRecords)}
+	tx.out.Records = slices.Grow(tx.out.Records, e.expectedRecords)
 	tx.Outbox.tx = tx
 	tx.Definitions.tx = tx
 	tx.Lifecycle.tx = tx
@@ -79,6 +84,7 @@ func (tx *Tx) End() *Outcome {
 	tx.Scheduler.flush()
 	tx.metrics.emit()
 	tx.Records.flushEvents()
+	tx.engine.expectedRecords = min((3*tx.engine.expectedRecords+len(tx.out.Records))/4, maxExpectedRecords)
 	tx.out.HasQueuedSteps, tx.out.ServedBefore = tx.meta.WaitingQueues > 0, tx.engine.foregroundCursor
 	if !tx.out.HasQueuedSteps {
 		tx.out.ServedBefore = tx.meta.LastTicket + 1

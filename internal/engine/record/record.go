@@ -112,13 +112,16 @@ func New(k Kind) Record {
 	return nil
 }
 
-// Append appends the kind, length and fields of r to dst.
-func Append(dst []byte, r Record) []byte {
-	dst = append(dst, byte(r.Kind()))
-	start := len(dst)
-	dst = append(dst, 0, 0, 0, 0)
-	dst = codec.Append(dst, r)
-	binary.BigEndian.PutUint32(dst[start:], uint32(len(dst)-start-4))
+// Append appends the kind, length and fields of each record to dst.
+func Append(dst []byte, records ...Record) []byte {
+	var encoder codec.Reusable
+	for _, r := range records {
+		dst = append(dst, byte(r.Kind()))
+		start := len(dst)
+		dst = append(dst, 0, 0, 0, 0)
+		dst = encoder.Append(dst, r)
+		binary.BigEndian.PutUint32(dst[start:], uint32(len(dst)-start-4))
+	}
 	return dst
 }
 

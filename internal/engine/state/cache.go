@@ -31,9 +31,10 @@ type group struct {
 type cachedRow struct{ key, value []byte }
 
 const (
-	groupIDLength = 11
-	maxGroupBytes = 128 << 10
-	cacheOverhead = 96 // approximate bytes per group and per row, besides keys and values
+	tablePrefixLength = 3 // partition and table
+	groupIDLength     = tablePrefixLength + 8
+	maxGroupBytes     = 128 << 10
+	cacheOverhead     = 96 // approximate bytes per group and per row, besides keys and values
 )
 
 // NewCache returns an empty cache of about limit bytes.
@@ -50,6 +51,10 @@ func (c *Cache) Reset() { *c = *NewCache(c.limit) }
 
 // groupOf returns the group of a key, and whether its table is cached.
 func groupOf(key []byte) (id groupID, isCacheable bool) {
+	if len(key) == tablePrefixLength && table(key[2]) == tableMeta {
+		copy(id[:], key)
+		return id, true
+	}
 	if len(key) >= groupIDLength {
 		switch table(key[2]) {
 		case tableInstance, tableProcess, tableVariable, tableJob, tableTimer, tableDefinition:
@@ -135,15 +140,24 @@ func (c *Cache) Get(key []byte, read func([]byte)) bool {
 	})
 }
 
-// Set implements KV.
+// Set implements KV. It skips the write if the cached row already has the value, as a scope does after one of its
+// children was replaced by the next.
 func (c *Cache) Set(key, value []byte) {
-	c.kv.Set(key, value)
 	c.writes++
-	if id, isCacheable := groupOf(key); isCacheable {
-		if g, ok := c.take(id); ok || id.isSingleRow() {
-			g.set(key, value)
-			c.add(id, g)
-		}
+	id, isCacheable := groupOf(key)
+	if !isCacheable {
+		c.kv.Set(key, value)
+		return
+	}
+	g, isCached := c.take(id)
+	if i, found := g.search(key); found && bytes.Equal(g.rows[i].value, value) {
+		c.add(id, g)
+		return
+	}
+	c.kv.Set(key, value)
+	if isCached || id.isSingleRow() {
+		g.set(key, value)
+		c.add(id, g)
 	}
 }
 
@@ -159,7 +173,7 @@ func (c *Cache) Delete(key []byte) {
 // Scan implements KV. Only scans of exactly one group use the cache.
 func (c *Cache) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 	id, isCacheable := groupOf(lower)
-	if !isCacheable || len(lower) > groupIDLength || !bytes.Equal(upper, successor(lower)) {
+	if !isCacheable || len(lower) != groupIDLength || !bytes.Equal(upper, successor(lower)) {
 		c.kv.Scan(lower, upper, visit)
 		return
 	}

@@ -27,13 +27,34 @@ func TestCacheMatchesStore(t *testing.T) {
 	}
 }
 
+func TestCacheSkipsUnchangedRows(t *testing.T) {
+	store := &setCounter{KV: NewMemory()}
+	tx := NewTx(NewCache(1<<20).Wrap(store), 1)
+	for _, parent := range []int64{7, 7, 8, 8, 7} {
+		tx.PutProcess(&Process{Key: 1, Parent: parent})
+	}
+	if parent := NewTx(store, 1).Process(1).Parent; store.sets != 3 || parent != 7 {
+		t.Errorf("the store has parent %d after %d writes, want 7 after 3", parent, store.sets)
+	}
+}
+
+type setCounter struct {
+	KV
+	sets int
+}
+
+func (c *setCounter) Set(key, value []byte) {
+	c.sets++
+	c.KV.Set(key, value)
+}
+
 // randomReads performs random operations on kv and returns the results of the reads.
 func randomReads(seed uint64, kv KV) (reads []string) {
 	r, tx := rand.New(rand.NewPCG(seed, 1)), NewTx(kv, 1)
 	var operate func()
 	operate = func() {
 		key, name := 254+r.Int64N(3), []string{"", "a", "ab", "b"}[r.IntN(4)]
-		switch r.IntN(12) {
+		switch r.IntN(14) {
 		case 0, 1, 2:
 			size := r.IntN(20) + r.IntN(50)/49*maxGroupBytes
 			tx.PutVariable(key, name, &Variable{Key: r.Int64(), Value: make([]byte, size)})
@@ -51,9 +72,13 @@ func randomReads(seed uint64, kv KV) (reads []string) {
 				return r.IntN(8) > 0
 			})
 		case 7:
-			tx.PutProcess(&Process{Key: key, Parent: r.Int64()})
+			tx.PutProcess(&Process{Key: key, Parent: r.Int64N(2)})
 		case 8:
 			tx.DeleteProcess(key)
+		case 9:
+			tx.SetMeta(&Meta{Position: r.Int64N(2)})
+		case 10:
+			reads = append(reads, fmt.Sprint(tx.Meta().Position))
 		default:
 			if v := tx.Variable(key, name); v != nil {
 				reads = append(reads, fmt.Sprint(v.Key))

@@ -63,7 +63,9 @@ func (s *Store) Feed(b Batch) error {
 	s.queue = append(s.queue, item)
 	s.queueBytes += item.bytes
 	s.bytesFed += item.bytes
-	service.Signal(s.wake)
+	if !s.isLingering || s.hasFullTransaction(s.queueBytes) {
+		service.Signal(s.wake)
+	}
 	return nil
 }
 

@@ -1,6 +1,8 @@
 package journal
 
 import (
+	"sync"
+
 	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -70,10 +72,17 @@ func (b *Batch) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 // Size returns the current size of the batch in bytes.
 func (b *Batch) Size() int { return b.b.Len() }
 
+// entryBuffer is scratch space for encoding a log entry. A larger entry allocates its own memory.
+type entryBuffer [256 << 10]byte
+
+var entryBuffers = sync.Pool{New: func() any { return new(entryBuffer) }}
+
 // Apply appends the batch's log entry and makes its writes visible without waiting for the disk. The caller must then
 // call Wait.
 func (b *Batch) Apply(partition int32, position, timeMillis int64, records []record.Record) error {
-	value := encodeEntry(timeMillis, records)
+	buffer := entryBuffers.Get().(*entryBuffer)
+	defer entryBuffers.Put(buffer)
+	value := appendEntry(buffer[:0], timeMillis, records)
 	if b.j.writer != nil {
 		return b.applyToCache(value)
 	}

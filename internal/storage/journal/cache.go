@@ -91,7 +91,8 @@ func (j *Journal) OpeningRow(partition int32, head RowID, timeMillis int64, meta
 	defer b.Discard()
 	meta.Position = head.Last + 1
 	state.NewTx(b, partition).SetMeta(&meta)
-	return newRow(partition, head, rand.Uint64(), rowContent{{entry: encodeEntry(timeMillis, nil), writes: b.b.Repr()}})
+	content := rowContent{{entry: appendEntry(nil, timeMillis, nil), writes: b.b.Repr()}}
+	return newRow(partition, head, rand.Uint64(), content)
 }
 
 // AppendTo makes the cache send all further batches to the log, on top of the committed opening row. The cache is then
@@ -102,7 +103,7 @@ func (j *Journal) AppendTo(a *Appender, opening *Row) {
 
 // applyToCache applies the batch without a sync and queues it for the log.
 func (b *Batch) applyToCache(entry []byte) error {
-	logged := loggedBatch{entry: entry, writes: bytes.Clone(b.b.Repr())}
+	logged := loggedBatch{entry: bytes.Clone(entry), writes: bytes.Clone(b.b.Repr())}
 	if err := errors.Join(b.j.db.Apply(b.b, pebble.NoSync), b.b.Close()); err != nil {
 		return &state.StorageError{Op: "apply", Err: oneLine(err)}
 	}

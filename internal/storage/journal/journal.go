@@ -194,12 +194,8 @@ type Entry struct {
 	Writer uint64
 }
 
-func encodeEntry(timeMillis int64, records []record.Record) []byte {
-	value := binary.BigEndian.AppendUint64(make([]byte, 0, 8+len(records)*160), uint64(timeMillis))
-	for _, r := range records {
-		value = record.Append(value, r)
-	}
-	return value
+func appendEntry(dst []byte, timeMillis int64, records []record.Record) []byte {
+	return record.Append(binary.BigEndian.AppendUint64(dst, uint64(timeMillis)), records...)
 }
 
 func decodeEntry(partition int32, position int64, value []byte) (Entry, error) {
