@@ -33,6 +33,25 @@ func TestDatabaseNodesShareWorkAndReadEachOthersWrites(t *testing.T) {
 	expectInstances(t, f.nodes[0], "COMPLETED", 12)
 }
 
+func TestDatabaseRollupsCatchUpOnAllNodes(t *testing.T) {
+	f := newTestCluster(t, 2, 5)
+	c := f.nodes[0]
+	deploy(t, c, "testdata/one-task.bpmn")
+	for _, node := range f.nodes {
+		create(t, node, "one-task")
+	}
+	completeJobs(t, c, 2, 0)
+	expectInstances(t, c, "COMPLETED", 2)
+	_, err := callRollups.send(t.Context(), c.peers()[0], []int64{99})
+	check(t, err)
+	c.CatchUpRollups(t.Context(), []int64{1})
+	eventually(t, "both rollups are stored", func() bool {
+		var stored int
+		check(t, c.store.Readers().QueryRowContext(t.Context(), "SELECT count(*) FROM analytics_rollup").Scan(&stored))
+		return stored == 2
+	})
+}
+
 func TestDatabaseMessagesAndTimersCrossNodes(t *testing.T) {
 	f := newTestCluster(t, 2, 5)
 	deploy(t, f.nodes[0], "testdata/paid.bpmn")

@@ -32,6 +32,7 @@ const (
 	callFlush    rpc[projection.Positions, none]                 = "Flush"
 	callChanges  rpc[projection.Positions, projection.ChangeSet] = "Changes"
 	callTimers   rpc[[]int64, []Timer]                           = "Timers"
+	callRollups  rpc[[]int64, none]                              = "Rollups"
 )
 
 // envelope wraps a request. A node's id lasts for one session, and a node learns ids only from its own session. A call
@@ -121,6 +122,8 @@ func (m *member) handleCall(ctx context.Context, method string, body []byte) ([]
 		return callChanges.serve(ctx, call, m.handleChanges)
 	case string(callTimers):
 		return callTimers.serve(ctx, call, m.handleTimers)
+	case string(callRollups):
+		return callRollups.serve(ctx, call, m.handleRollups)
 	}
 	return nil, fmt.Errorf("this version does not know the call %q", method)
 }

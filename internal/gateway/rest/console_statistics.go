@@ -9,11 +9,15 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // maxConsoleQueryBody limits the filter of a console statistics request, in bytes.
 const maxConsoleQueryBody = 1 << 20
+
+// titleCatchingUp makes the console show a problem as progress, and repeat the request until it succeeds.
+const titleCatchingUp = "CATCHING_UP"
 
 // ConsoleStatistics serves aggregates that the public API lacks at POST path/NAME. The body is a search request for
 // the aggregated entity. The response is an array that covers only what the caller may read.
@@ -48,6 +52,10 @@ func (a *API) mountConsoleQuery(
 		if err == nil {
 			defer cancel()
 			response, err = run(ctx, consoleQuery{principal, a.viewFor(principal, r.Header.Get(tenantHeader)), name, body})
+		}
+		if backlog, ok := errors.AsType[*projection.BacklogError](err); ok {
+			a.cluster.CatchUpRollups(r.Context(), backlog.Definitions)
+			return problemf(http.StatusServiceUnavailable, titleCatchingUp, "%v", backlog)
 		}
 		if err != nil {
 			return consoleQueryProblem(err)

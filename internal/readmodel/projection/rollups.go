@@ -17,7 +17,7 @@ import (
 
 // The table analytics_rollup holds an analytics.Rollup for the finished instances of each definition in each block. A
 // transaction that finishes or deletes instances only lists their rollups in stale_rollup. Readers bring these up to
-// date in memory, so results never depend on how far MaintainRollups has come.
+// date in memory, or return a BacklogError if that would take too long. Results are never out of date.
 //
 // last_change is the key of the instance that finished last, or the negated key of a deleted entity. It never repeats,
 // so it reveals a change during an update. A block belongs to one partition, so nodes write different rows.
@@ -108,6 +108,9 @@ const (
 	rollupsPerStep    = 100
 	busyRowsPerSecond = 2000
 	busyPauseFactor   = 40 // limits the updates to 2.5 % of one core
+
+	catchUpTime        = 3 * time.Second // per request; the console repeats its request sooner
+	maxCatchUpRequests = 4
 )
 
 // MaintainRollups updates stale rollups until ctx ends. It pauses for as long as it works, and much longer while the
@@ -115,8 +118,15 @@ const (
 func (s *Store) MaintainRollups(ctx context.Context, report func(error)) {
 	for pause := rollupInterval; ; {
 		rows := s.Rows()
-		if !service.Sleep(ctx, pause) {
+		select {
+		case <-ctx.Done():
 			return
+		case definitions := <-s.catchUp:
+			if err := s.updateRollupsForReader(ctx, definitions); err != nil && ctx.Err() == nil {
+				report(err)
+			}
+			continue
+		case <-time.After(pause):
 		}
 		start := time.Now()
 		hasMore, err := s.UpdateRollups(ctx)
@@ -136,10 +146,30 @@ func (s *Store) MaintainRollups(ctx context.Context, report func(error)) {
 	}
 }
 
+// CatchUpRollups makes MaintainRollups work on some definitions for catchUpTime, even if the store is busy. It does not
+// block, and drops the request if too many are waiting.
+func (s *Store) CatchUpRollups(definitions []int64) {
+	select {
+	case s.catchUp <- definitions:
+	default:
+	}
+}
+
+// updateRollupsForReader serves a call of CatchUpRollups. It pauses for as long as it works.
+func (s *Store) updateRollupsForReader(ctx context.Context, definitions []int64) error {
+	for end := time.Now().Add(catchUpTime); time.Now().Before(end); {
+		start := time.Now()
+		if hasMore, err := s.UpdateRollups(ctx, definitions...); !hasMore || !service.Sleep(ctx, time.Since(start)) {
+			return err
+		}
+	}
+	return nil
+}
+
 // UpdateRollups updates some stale rollups of the store's partitions, and reports whether others remain. It computes
-// them on a read connection, so it hardly delays the writer.
-func (s *Store) UpdateRollups(ctx context.Context) (hasMore bool, err error) {
-	stale, updated, err := s.computeRollups(ctx)
+// them on a read connection, so it hardly delays the writer. Without definitions, it considers all.
+func (s *Store) UpdateRollups(ctx context.Context, definitions ...int64) (hasMore bool, err error) {
+	stale, updated, err := s.computeRollups(ctx, definitions...)
 	if err == nil && len(updated) > 0 {
 		err = s.maintain(ctx, func(ctx context.Context, w *writer, acquired []int64) error {
 			for id, r := range updated {
@@ -162,7 +192,9 @@ func (s *Store) UpdateRollups(ctx context.Context) (hasMore bool, err error) {
 }
 
 // computeRollups returns up to rollupsPerStep stale rollups, and the new contents of those that fit into one step.
-func (s *Store) computeRollups(ctx context.Context) (staleRollups, map[rollupID]*analytics.Rollup, error) {
+func (s *Store) computeRollups(
+	ctx context.Context, definitions ...int64,
+) (staleRollups, map[rollupID]*analytics.Rollup, error) {
 	release, err := s.AcquireSlot(ctx, Scan)
 	if err != nil {
 		return nil, nil, err
@@ -178,13 +210,16 @@ func (s *Store) computeRollups(ctx context.Context) (staleRollups, map[rollupID]
 	reader := RollupReader{Store: s, Query: func(query string, args []any, visit RowVisitor) error {
 		return queryOn(tx)(ctx, query, args, visit)
 	}}
-	query, args := "SELECT definition, block, last_change FROM stale_rollup", []any{}
+	query, args := "SELECT definition, block, last_change FROM stale_rollup WHERE TRUE", []any{}
+	if len(definitions) > 0 {
+		query, args = query+" AND definition"+sqlite.InList, append(args, sqlite.EncodeList(definitions))
+	}
 	if s.IsShared() {
 		var partitions []int64
 		for p := range s.Positions() {
 			partitions = append(partitions, int64(p))
 		}
-		query += fmt.Sprintf(" WHERE block >> %d%s", keyBits-BlockBits, sqlite.InList)
+		query += fmt.Sprintf(" AND block >> %d%s", keyBits-BlockBits, sqlite.InList)
 		args = append(args, sqlite.EncodeList(partitions))
 	}
 	stale, updated := staleRollups{}, map[rollupID]*analytics.Rollup{}

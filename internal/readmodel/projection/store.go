@@ -89,6 +89,7 @@ type Store struct {
 
 	wake       chan struct{}   // a batch was queued
 	flushNow   chan struct{}   // a caller is blocked in Wait
+	catchUp    chan []int64    // the definitions whose rollups a reader needs
 	tasks      chan writerTask // run between transactions
 	background *service.Group
 	waitMarks  map[int32]*watermark.Mark[int64] // committed position per partition, for Wait; guarded by mu
@@ -117,7 +118,7 @@ func Open(opts Options) (*Store, error) {
 	s := &Store{
 		fed: Positions{}, projected: Positions{}, durable: Positions{},
 		changed: make(chan struct{}), wake: make(chan struct{}, 1), flushNow: make(chan struct{}, 1),
-		tasks: make(chan writerTask), background: service.NewGroup(),
+		tasks: make(chan writerTask), catchUp: make(chan []int64, maxCatchUpRequests), background: service.NewGroup(),
 		waitMarks: map[int32]*watermark.Mark[int64]{}, stopped: make(chan struct{}),
 		queueLimit: opts.QueueBytes, linger: opts.Linger, slots: newConnectionSlots(),
 		acquired: map[int32]acquisition{}, committedLock: make(chan struct{}, 1),

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/tutti-io/tutti/internal/readmodel/analytics"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
@@ -172,7 +173,8 @@ func (s instanceScan) eachRollup(period analytics.Range, visit func(*analytics.R
 			return found
 		}
 	}
-	reader := projection.RollupReader{Store: s.reader.store, Query: s.rows}
+	deadline, _ := s.ctx.Deadline() // set by withSlot
+	reader := projection.RollupReader{Store: s.reader.store, Query: s.rows, Budget: time.Until(deadline) / 2}
 	return reader.Each(definitions, period, func(r *analytics.Rollup) error {
 		if len(onElement) == 0 {
 			return visit(r, matches)

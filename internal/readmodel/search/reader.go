@@ -123,8 +123,9 @@ func (v *View) rows(
 // wrapError adds the operation to an error and distinguishes timeouts, cancellation and database failures.
 func (r *Reader) wrapError(ctx context.Context, operation string, err error) error {
 	var field *FieldError
+	var backlog *projection.BacklogError
 	switch {
-	case err == nil || errors.Is(err, ErrNotFound) || errors.As(err, &field):
+	case err == nil || errors.Is(err, ErrNotFound) || errors.As(err, &field) || errors.As(err, &backlog):
 		return err
 	case errors.Is(context.Cause(ctx), ErrTooSlow):
 		return fmt.Errorf("%w: %s took more than %v; use a narrower filter or sort by key", ErrTooSlow, operation, r.timeout)
