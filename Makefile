@@ -221,6 +221,10 @@ console-fresh: console/node_modules ## Check that the committed console matches 
 test-console: build console/node_modules ## Lint the console and run its unit and browser tests (needs Node, Chromium, nginx)
 	cd console && npm run lint && npm run test:unit && npm test
 
+.PHONY: test-console-postgres
+test-console-postgres: build console/node_modules ## Run the browser tests on a temporary PostgreSQL (needs Node, Chromium, nginx)
+	@.ci/test-console-postgres $(ARGS)
+
 .PHONY: pictures
 pictures: build console/node_modules ## Retake the documentation's screenshots
 	cd console && node tests/screenshots.mjs ../docs/pictures

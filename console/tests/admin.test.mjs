@@ -1,4 +1,5 @@
 import { test } from 'node:test'
+import { usesPostgres } from './backend.mjs'
 import { helpers } from './fixtures.mjs'
 import { example, setUpConsole } from './harness.mjs'
 
@@ -24,7 +25,10 @@ test('adds, edits and deletes a cluster variable', async () => {
 test('shows the cluster topology and usage', async () => {
   await s.open('/admin/cluster')
   await s.page.getByRole('heading', { name: 'Node 0' }).waitFor()
-  await s.page.getByText('healthy').waitFor()
+  await s.page
+    .getByText('healthy', { exact: true })
+    .nth(usesPostgres ? 12 : 0)
+    .waitFor()
   await s.post('/process-instances', { processDefinitionId: 'order', variables: { orderId: 'U-1' } })
   await s.page.getByText('1 root instance started').waitFor()
 })

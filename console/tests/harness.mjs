@@ -1,4 +1,4 @@
-// Each test file starts the real binary with in-memory storage and a browser. A console error, a Content Security
+// Each test file starts the real binary (see backend.mjs) and a browser. A console error, a Content Security
 // Policy violation or a request to another origin fails the current test.
 
 import assert from 'node:assert/strict'
@@ -6,10 +6,9 @@ import { execFileSync, spawn } from 'node:child_process'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { after, afterEach, before } from 'node:test'
 import { chromium } from 'playwright-core'
+import { binary, prepareServer } from './backend.mjs'
 import { addConditionHelpers, password } from './conditions.mjs'
 import { startProxy } from './proxy.mjs'
-
-const binary = process.env.BINARY ?? new URL('../../bin/tutti', import.meta.url).pathname
 
 export const sandbox = () => (process.getuid?.() === 0 ? ['--no-sandbox'] : [])
 
@@ -30,8 +29,7 @@ export const withHistoryAndLogin = [...withHistory, '--login']
 
 // serve starts an empty cluster on a free port. waitForOutput returns the first capture group matched in its stdout.
 export async function serve(...settings) {
-  const command = settings.includes('--history') ? ['demo'] : ['serve', '--data', 'memory', '--management', 'off']
-  const server = spawn(binary, [...command, '--listen', '127.0.0.1:0', ...settings], {
+  const server = spawn(binary, [...prepareServer(settings), '--listen', '127.0.0.1:0'], {
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   const exited = new Promise((resolve) => server.once('exit', resolve))
@@ -79,6 +77,7 @@ export function setUpConsole(prepare = async () => {}, ...settings) {
     s.browser = await chromium.launch({ executablePath: browser(), args: sandbox() })
     const context = await s.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-GB' })
     context.setDefaultTimeout(Number(process.env.TIMEOUT ?? 60_000)) // allows for a busy machine
+    if (process.env.JITTER) await context.addInitScript(delayRequests, Number(process.env.JITTER))
     s.page = await context.newPage()
     s.page.on('console', (m) => m.type() === 'error' && s.errors.push(m.text()))
     s.page.on('request', (r) => logRequest(r.method(), r.url()))
@@ -141,6 +140,14 @@ export function setUpConsole(prepare = async () => {}, ...settings) {
     return s.call('POST', '/deployments', form)
   }
   return s
+}
+
+// delayRequests runs in the page and delays each request and response by a random time (JITTER=ms). That exposes tests
+// which depend on their order.
+function delayRequests(limit) {
+  const { fetch, setTimeout } = globalThis
+  const delay = () => new Promise((resolve) => setTimeout(resolve, Math.random() ** 3 * limit))
+  globalThis.fetch = (...request) => delay().then(() => fetch(...request).finally(delay))
 }
 
 // replaceClicksWithKeys makes every click use the keyboard (KEYS=1) and fails if the target is unreachable. It uses j

@@ -28,6 +28,7 @@ type demoFlags struct {
 
 	history, login   bool
 	listen, password string
+	output           string
 }
 
 func demoCommand(build management.Build) *cobra.Command {
@@ -51,10 +52,12 @@ data and keeps serving. It ignores configuration files and never connects to ano
 			switch isSet := c.Flags().Changed; {
 			case f.history && (isSet("address") || isSet("timeout") || isSet("pace")):
 				return c.FlagErrorFunc()(c, errors.New("--history starts its own server: omit --address, --timeout and --pace"))
+			case f.history && isSet("output"):
+				return f.writeHistory(c.Context(), c.OutOrStdout())
 			case f.history:
 				return f.serveHistory(c.Context(), c.OutOrStdout())
-			case isSet("listen") || isSet("login") || isSet("password"):
-				return c.FlagErrorFunc()(c, errors.New("--listen, --login and --password require --history"))
+			case isSet("listen") || isSet("login") || isSet("password") || isSet("output"):
+				return c.FlagErrorFunc()(c, errors.New("--listen, --login, --password and --output require --history"))
 			}
 			return f.run(c.Context(), c.OutOrStdout())
 		},
@@ -66,6 +69,9 @@ data and keeps serving. It ignores configuration files and never connects to ano
 	c.Flags().StringVar(&f.listen, "listen", config.Default().Listen, "with --history: address to listen on")
 	c.Flags().BoolVar(&f.login, "login", false, "with --history: require authentication on a loopback address too")
 	c.Flags().StringVar(&f.password, "password", "", "with --history: password of the demo users (default: random)")
+	c.Flags().StringVar(&f.output, "output", "", "with --history: write the data to this new data directory and exit")
+	c.MarkFlagsMutuallyExclusive("output", "listen")
+	c.MarkFlagsMutuallyExclusive("output", "login")
 	return c
 }
 

@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"net/http"
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/tutti-io/tutti/client"
@@ -22,9 +23,7 @@ import (
 // the environment, so it cannot affect existing data.
 func (f *demoFlags) serveHistory(ctx context.Context, out io.Writer) (err error) {
 	startedAt := time.Now()
-	cfg := config.Default()
-	cfg.Data, cfg.Listen, cfg.Management, cfg.GRPC = config.InMemory, f.listen, config.Off, config.Off
-	cfg.HistoryRetention = 0
+	cfg := historyConfig(config.InMemory, f.listen)
 	if f.login {
 		cfg.Auth = config.On
 	}
@@ -55,6 +54,36 @@ func (f *demoFlags) serveHistory(ctx context.Context, out io.Writer) (err error)
 	case err := <-s.failed:
 		return err
 	}
+}
+
+// writeHistory seeds a new data directory, which it removes after a failure.
+func (f *demoFlags) writeHistory(ctx context.Context, out io.Writer) error {
+	dir, err := filepath.Abs(f.output) // so that a directory can have the name config.InMemory
+	if err == nil {
+		err = os.Mkdir(dir, 0o700)
+	}
+	if err != nil {
+		return fmt.Errorf("--output must be a new directory: %w", err)
+	}
+	_, _ = fmt.Fprintf(out, "Creating 30 days of history in %s…\n", f.output)
+	slog.SetDefault(slog.New(slog.DiscardHandler))
+	cfg, password := historyConfig(dir, "127.0.0.1:0"), cmp.Or(f.password, rand.Text())
+	cfg.Auth = config.On // so that the audit log names the users
+	s, err := startServer(ctx, f.build, cfg, new(slog.LevelVar))
+	if err == nil {
+		err = errors.Join(s.seedHistory(ctx, password), s.stop())
+	}
+	if err != nil {
+		return errors.Join(err, os.RemoveAll(dir))
+	}
+	_, err = fmt.Fprintf(out, "All users have the password %s.\n", password)
+	return err
+}
+
+func historyConfig(data, listen string) config.Config {
+	cfg := config.Default()
+	cfg.Data, cfg.Listen, cfg.Management, cfg.GRPC, cfg.HistoryRetention = data, listen, config.Off, config.Off, 0
+	return cfg
 }
 
 // seedHistory seeds the server through in-process API clients.

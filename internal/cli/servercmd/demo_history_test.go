@@ -24,6 +24,13 @@ func TestDemoHistoryRejectsAnExistingServer(t *testing.T) {
 	}
 }
 
+func TestDemoHistoryRejectsAnExistingDirectory(t *testing.T) {
+	_, err := run(t, t.Context(), "demo", "--history", "--output", t.TempDir())
+	if err == nil || !strings.Contains(err.Error(), "must be a new directory") {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestDemoHistory(t *testing.T) {
 	if testing.Short() {
 		t.Skip("seeds 5,000 instances")
