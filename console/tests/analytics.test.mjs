@@ -21,7 +21,10 @@ const south = { variables: [{ name: 'region', value: '"south"' }] }
 
 async function expectInstances(link, count) {
   await link.click()
-  await s.page.getByRole('dialog').getByText(`${count} instances`, { exact: true }).waitFor()
+  await s.page
+    .getByRole('dialog')
+    .getByText(new RegExp(`^${count} instances?$`))
+    .waitFor()
   await s.confirm('Close')
 }
 
@@ -71,6 +74,7 @@ test('versions, variable values and periods can be compared', async () => {
 
 test('dragging over the histogram filters the page, and its table has the same data', async () => {
   await s.open(`${path}&target=1d`)
+  await s.page.getByText('Compared with:').waitFor() // the layout shifts when the comparison has loaded
   const chart = panel('Duration distribution').getByRole('img')
   await chart.hover({ position: { x: 300, y: 80 } })
   await s.page.mouse.down()
@@ -150,14 +154,55 @@ test('rules without hits are listed', async () => {
 
 test('a comparison includes rows that only the baseline has, and says where it does not apply', async () => {
   await s.open('/analytics/loan-application?period=90d&version=99&compare=version:1')
-  for (const name of ['Open incidents', 'Variants', 'User tasks', 'Decision rules'])
+  for (const name of ['Open incidents', 'Variants', 'User tasks', 'Decision rules', 'Drivers'])
     await panel(name)
       .getByRole('cell', { name: /^0 vs [1-9]/ })
       .first()
       .waitFor()
   await s.open('/analytics/expense-report?period=14d')
-  await panel('Drivers').getByText('The comparison does not apply').waitFor()
   await panel('Open incidents').getByText('not compared with the previous period').waitFor()
+})
+
+test('drivers are compared with the same value in the baseline', async () => {
+  await s.open(`${path}&version=1&compare=version:2`)
+  const links = panel('Drivers').getByRole('row', { name: 'region "south"' }).getByRole('link')
+  await links.nth(7).waitFor() // four figures of each report
+  for (const processDefinitionVersion of [1, 2]) {
+    const { length } = await completed({ ...south, processDefinitionVersion })
+    assert.equal(await links.nth(processDefinitionVersion - 1).innerText(), String(length))
+    await expectInstances(links.nth(processDefinitionVersion - 1), length)
+  }
+})
+
+test('formerly active instances, notes, heatmap labels and bars link to their instances', async () => {
+  const [from, to] = [20, 3].map((days) => new Date(Date.now() - days * 86_400_000))
+  const all = await instances()
+  const active = all.filter((i) => new Date(i.startDate) < to && (!i.endDate || new Date(i.endDate) >= to))
+  await s.open(`/analytics/expense-report?compare=none&period=${from.toISOString()}..${to.toISOString()}`)
+  await expectInstances(tile('Active', active.length), active.length)
+  await expectInstances(panel('Duration distribution').getByRole('link'), active.length)
+
+  await s.open(`${path}&compare=none&heatmap=count`)
+  const finished = all.filter((i) => i.endDate).length
+  await expectInstances(tile('With incident', `${finished} finished`), finished)
+  if (process.env.KEYS) return // the tables have the same links
+  await expectInstances(s.page.locator('.djs-overlay').getByText(`${finished}`, { exact: true }).first(), finished)
+
+  await s.open(`${path}&compare=none&key=${all.find((i) => !i.endDate).processInstanceKey}`)
+  await expectInstances(panel('Age of active instances').getByRole('img'), 1) // the only bar is in the center
+})
+
+test('the page shows the progress of a server that is catching up, and keeps asking', async () => {
+  s.allowStatus(503)
+  let remaining = 4 // other failures get three retries
+  await s.page.route(reports, (route) =>
+    remaining
+      ? route.fulfill({ status: 503, json: { title: 'CATCHING_UP', detail: `steps remaining: ${remaining}` } })
+      : route.fallback(),
+  )
+  await s.open(`${path}&compare=none`)
+  for (; remaining; remaining--) await s.page.getByText(`Loading analytics… (steps remaining: ${remaining})`).waitFor()
+  await field('Key figures').waitFor()
 })
 
 test('percent signs in a route are decoded once', async () => {

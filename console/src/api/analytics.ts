@@ -58,8 +58,9 @@ export interface Report {
   outcomes: {
     endEvent: string // empty for the slowest 10 %
     instances: number
-    drivers: { name: string; value: string; completed: Durations; matches: number }[]
+    drivers: { name: string; value: string }[]
   }[]
+  values: { name: string; value: string; completed: Durations; matches: number[] }[] // matches is by outcome
   elements: Record<string, { executions: number; repeats: number; completed: Durations } | undefined>
   flows: Record<string, number>
   tasks: Record<string, TaskTimes | undefined>
@@ -82,6 +83,7 @@ export interface ReportRequest {
 // Selection describes the finished instances behind a number.
 export interface Selection {
   completed?: boolean
+  canceled?: boolean
   duration?: DurationRange
   withoutUserTask?: boolean
   variant?: string
@@ -143,6 +145,7 @@ export function useSelectedInstances(request: ReportRequest, selection: Selectio
     ),
     data: pages && { totalItems: pages[0].total },
     error: query.error,
+    failureReason: query.failureReason,
     refetch: query.refetch,
     csvUrl: withBasePath(`/console/export/analyzed-instances?${csvParams}`),
     hasNextPage: query.hasNextPage,

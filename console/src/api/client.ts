@@ -35,6 +35,9 @@ export class ApiError extends Error {
   }
 }
 
+// isCatchingUp reports whether the server is still preparing a result. The message then describes its progress.
+export const isCatchingUp = (failure?: Error | null) => failure instanceof ApiError && failure.title === 'CATCHING_UP'
+
 // callApi calls an operation of the public API by its operation ID. Simulations pass their own base URL.
 export async function callApi<O extends Operation>(
   operation: O,

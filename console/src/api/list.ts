@@ -45,6 +45,7 @@ export interface List<T> {
   data?: Total // undefined until the first page has loaded
   error?: Error | null
   filterError?: string
+  failureReason?: Error | null // why the request is being retried
   refetch?: () => unknown
   sort?: Sort
   setSort?: (sort: Sort) => void

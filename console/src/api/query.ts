@@ -1,7 +1,7 @@
 import { keepPreviousData, type Query, QueryClient, useMutation, useQuery } from '@tanstack/react-query'
 import { useRef } from 'react'
 import { notify } from '../lib/toasts'
-import { ApiError, type ApiRequest, callApi, type Operation, type ResponseOf } from './client'
+import { ApiError, type ApiRequest, callApi, isCatchingUp, type Operation, type ResponseOf } from './client'
 
 export const queryClient = new QueryClient({
   defaultOptions: {
@@ -9,9 +9,10 @@ export const queryClient = new QueryClient({
       staleTime: Infinity, // live-updates.ts invalidates queries
       refetchOnWindowFocus: false,
       networkMode: 'always', // an offline browser must show a failure, and can still reach a local server
-      retryDelay: (count) => 250 * 2 ** count,
+      retryDelay: (count, failure) => (isCatchingUp(failure) ? 2000 : 250 * 2 ** count),
       retry: (count, failure) =>
-        count < 3 && failure instanceof ApiError && (failure.status === 503 || failure.status === 0),
+        isCatchingUp(failure) ||
+        (count < 3 && failure instanceof ApiError && (failure.status === 503 || failure.status === 0)),
     },
   },
 })

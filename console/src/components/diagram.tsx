@@ -106,7 +106,7 @@ export function Diagram({ xml, label, markers = {}, badges = [], selected, onSel
   }, [xml])
 
   useMarkers(viewer, markers, selected)
-  useBadges(viewer, badges)
+  useBadges(viewer, badges, (id) => select.current?.(id))
   if (failure)
     return (
       <p className="empty">
@@ -200,7 +200,7 @@ function belowFlow(points: NonNullable<Shape['waypoints']>) {
 }
 
 // useBadges draws the badges as overlays on the diagram.
-function useBadges(viewer: Viewer | undefined, badges: Badge[]) {
+function useBadges(viewer: Viewer | undefined, badges: Badge[], onClick: (elementId: string) => void) {
   const serialized = toJson(badges)
   useEffect(() => {
     if (!viewer) return
@@ -216,6 +216,7 @@ function useBadges(viewer: Viewer | undefined, badges: Badge[]) {
       const html = document.createElement('div')
       html.className = place === 'below' ? 'below' : `count ${tone}`
       html.textContent = text // never markup: names come from models
+      html.onclick = () => onClick(elementId)
       const width = 14 + text.length * 6.6
       const used = corner.get(elementId) ?? 0
       if (place === 'corner') corner.set(elementId, used + width + 4)

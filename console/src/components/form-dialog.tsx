@@ -43,19 +43,31 @@ export function FormDialog({ title, action = t('Save'), success, onSubmit, onClo
               {status.error}
             </p>
           )}
-          <div className="dialog-actions">
-            <button className="btn primary" type="submit" disabled={status.isPending}>
-              {action}
-            </button>
-            <button className="btn" type="button" disabled={status.isPending} onClick={onClose}>
-              {t('Cancel')}
-            </button>
-          </div>
+          <FormActions action={action} isPending={status.isPending} onCancel={onClose} />
         </div>
       </form>
     </Dialog>
   )
 }
+
+interface FormActionsProps {
+  action: string
+  cancel?: string
+  isPending?: boolean
+  onCancel: () => void
+}
+
+// FormActions shows the buttons that submit and cancel the form of a dialog.
+export const FormActions = ({ action, cancel = t('Cancel'), isPending, onCancel }: FormActionsProps) => (
+  <div className="dialog-actions">
+    <button className="btn primary" type="submit" disabled={isPending}>
+      {action}
+    </button>
+    <button className="btn" type="button" disabled={isPending} onClick={onCancel}>
+      {cancel}
+    </button>
+  </div>
+)
 
 type InputFieldProps = { label: string; hint?: string } & InputHTMLAttributes<HTMLInputElement>
 

@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react'
-import { ApiError } from '../api/client'
+import { ApiError, isCatchingUp } from '../api/client'
 import { t } from '../lib/i18n'
 
 // QueryState is the part of a query's result that determines its status. useApi and useList return one.
 export interface QueryState {
   data?: unknown
   error?: Error | null
+  failureReason?: Error | null // why the query is being retried
   refetch?: () => unknown
 }
 
@@ -17,12 +18,14 @@ interface QueryStatusProps {
 }
 
 // QueryStatus shows that data is loading, forbidden, failed, out of date or empty. Otherwise it renders nothing.
-export function QueryStatus({ query: { data, error, refetch }, subject, empty, compact }: QueryStatusProps) {
+export function QueryStatus({ query, subject, empty, compact }: QueryStatusProps) {
+  const { data, error, failureReason, refetch } = query
   const className = compact || (error && data) ? 'empty compact' : 'empty'
   if (!error && data === undefined)
     return (
       <p className={className} role="status" aria-busy="true">
         {t('Loading {subject}…', { subject })}
+        {isCatchingUp(failureReason) && ` (${failureReason?.message})`}
       </p>
     )
   if (!error) return empty ? <p className={className}>{empty}</p> : null

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { divide, dividePrevious, parsePeriod } from '../../src/lib/analytics-period.ts'
 import { parseDurationRange, toDurationRangeText } from '../../src/lib/duration.ts'
 import { parseLocalTime, toLocalTime } from '../../src/lib/time-zone.ts'
-import { buildRequests } from '../../src/pages/analytics/requests.ts'
+import { buildRequests, narrowToActiveAt } from '../../src/pages/analytics/requests.ts'
 
 test('a running period is compared with the same part of the previous one', () => {
   const now = parseLocalTime('2026-01-10T09:30')
@@ -27,4 +27,14 @@ test('ranges of durations are parsed exactly', () => {
   assert.deepEqual(parseDurationRange('1.5h .. 2d'), { from: 5_400_000, to: 172_800_000 })
   for (const text of ['90m..2d', '..500ms', '4h..']) assert.equal(toDurationRangeText(parseDurationRange(text)), text)
   for (const text of ['4h', '4..5', '2d..1d', '..0s']) assert.throws(() => parseDurationRange(text), /Expected/)
+})
+
+test('the filter for formerly active instances keeps alternatives and conditions on the end', () => {
+  const at = '1970-01-01T00:00:01.000Z'
+  const [startDate, later, never, endDate] = [{ $lt: at }, { $gte: at }, { $exists: false }, { $lt: '1971' }]
+  assert.deepEqual(narrowToActiveAt({ $or: [{ tenantId: 'a' }, { tenantId: 'b' }] }, 1000), {
+    startDate,
+    $or: [later, never].flatMap((endDate) => ['a', 'b'].map((tenantId) => ({ tenantId, endDate }))),
+  })
+  assert.deepEqual(narrowToActiveAt({ endDate }, 1000), { startDate, endDate, $or: [{ endDate: later }] })
 })

@@ -75,6 +75,16 @@ func TestDriversNeedThirtyInstancesAndAtMostFiftyValues(t *testing.T) {
 	expectJSON(t, `[null,271000,["30 instances","50 values"]]`, err, r.SlowFrom, names)
 }
 
+func TestValuesThatAreNoDriversAreReportedForComparison(t *testing.T) {
+	r, err := analyze(encodeRollup(10, func(b *Builder, key int64) {
+		b.SetExecutions(key, []Execution{{ElementID: []string{"even", "odd"}[key%2], Type: "END_EVENT"}})
+		b.AddFact(key, Label{ID: "late", Value: fmt.Sprint(key > 7)})
+	}), Range{})
+	expectJSON(t, `[null,[],[0,3,4],{"name":"late","value":"true",`+
+		`"completed":{"count":3,"p50":9000,"p90":10000,"total":27000},"matches":[1,2,1]}]`,
+		err, r.Outcomes[0].Drivers, r.Values[0].Matches, r.Values[1])
+}
+
 func TestSlowestTenthKeepsEqualDurationsTogether(t *testing.T) {
 	for _, slow := range []int{1, 50, 500, 999} {
 		var d Durations
@@ -118,6 +128,6 @@ func TestDriversDropTheLargestVariablesAtTheMemoryLimit(t *testing.T) {
 		t.Errorf("%d variables were kept", kept)
 	}
 	r := a.Report()
-	first := r.Outcomes[0].Drivers[0]
-	expectJSON(t, `[true,"slow",10100]`, r.Truncated["variables"], first.Name, first.Completed.Count)
+	first, slowIsTrue := r.Outcomes[0].Drivers[0], r.Values[len(r.Values)-1]
+	expectJSON(t, `[true,"slow",10100]`, r.Truncated["variables"], first.Name, slowIsTrue.Completed.Count)
 }

@@ -2,6 +2,7 @@ package analytics
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 )
@@ -27,11 +28,18 @@ type Outcome struct {
 
 // Driver is a variable value that makes an outcome more likely.
 type Driver struct {
+	Name  string `json:"name"`
+	Value string `json:"value"` // JSON
+	score float64
+}
+
+// VariableValue summarizes the completed instances with one value. A report has all values, not only its drivers, so
+// that it can be compared with the drivers of another report.
+type VariableValue struct {
 	Name      string     `json:"name"`
-	Value     string     `json:"value"`     // JSON
-	Completed *Durations `json:"completed"` // all instances with the value
-	Matches   int64      `json:"matches"`   // those with the outcome
-	score     float64
+	Value     string     `json:"value"` // JSON
+	Completed *Durations `json:"completed"`
+	Matches   []int64    `json:"matches"` // the instances with each of Report.Outcomes
 }
 
 // endEventCounts counts instances by the number of an end event that they reached.
@@ -122,38 +130,44 @@ func (d *drivers) valueTotal(name, value string) *valueTotal {
 	return total
 }
 
-// report sets the outcomes: first the slowest instances, then the end events by ID.
+// report sets the values and the outcomes: first the slowest instances, then the end events by ID.
 func (d *drivers) report(r *Report) {
 	r.SlowFrom, r.Truncated["variables"] = r.Completed.slowestTenth(), d.isTruncated
-	add := func(endEvent string, instances int64, countMatches func(*valueTotal) int64) {
-		r.Outcomes = append(r.Outcomes, Outcome{endEvent, instances, d.rank(instances, r.Completed.Count, countMatches)})
+	endEvents := slices.Sorted(slices.Values(d.endEvents.values))
+	countOutcomes := func(completed *Durations, counts endEventCounts) []int64 {
+		matches := []int64{completed.countFrom(r.SlowFrom)}
+		for _, id := range endEvents {
+			matches = append(matches, counts.of(d.endEvents.number(id)))
+		}
+		return matches
 	}
-	add("", r.Completed.countFrom(r.SlowFrom), func(v *valueTotal) int64 { return v.completed.countFrom(r.SlowFrom) })
-	for _, id := range slices.Sorted(slices.Values(d.endEvents.values)) {
-		n := d.endEvents.number(id)
-		add(id, d.all.of(n), func(v *valueTotal) int64 { return v.endEvents.of(n) })
+	r.Values = []VariableValue{}
+	for _, name := range slices.Sorted(maps.Keys(d.variables)) {
+		for _, value := range slices.Sorted(maps.Keys(d.variables[name])) {
+			v := d.variables[name][value]
+			r.Values = append(r.Values, VariableValue{name, value, &v.completed, countOutcomes(&v.completed, v.endEvents)})
+		}
+	}
+	instances := countOutcomes(&r.Completed, d.all)
+	for n, id := range slices.Concat([]string{""}, endEvents) {
+		r.Outcomes = append(r.Outcomes, Outcome{id, instances[n], rank(r.Values, n, instances[n], r.Completed.Count)})
 	}
 }
 
 // rank orders values by the two-proportion z-test between the instances with and without the value. Unlike the ratio
 // of the proportions, it does not favor rare values.
-func (d *drivers) rank(withOutcome, all int64, countMatches func(*valueTotal) int64) []Driver {
+func rank(values []VariableValue, outcome int, withOutcome, all int64) []Driver {
 	ranked, share := []Driver{}, float64(withOutcome)/float64(all)
-	for name, values := range d.variables {
-		for value, total := range values {
-			with, without := float64(total.completed.Count), float64(all-total.completed.Count)
-			if with < minInstances || without == 0 {
-				continue
-			}
-			matches := countMatches(total)
-			difference := float64(matches)/with - float64(withOutcome-matches)/without
-			if score := difference / math.Sqrt(share*(1-share)*(1/with+1/without)); score >= minScore {
-				ranked = append(ranked, Driver{name, value, &total.completed, matches, score})
-			}
+	for _, v := range values {
+		with, without := float64(v.Completed.Count), float64(all-v.Completed.Count)
+		if with < minInstances || without == 0 {
+			continue
+		}
+		difference := float64(v.Matches[outcome])/with - float64(withOutcome-v.Matches[outcome])/without
+		if score := difference / math.Sqrt(share*(1-share)*(1/with+1/without)); score >= minScore {
+			ranked = append(ranked, Driver{v.Name, v.Value, score})
 		}
 	}
-	slices.SortFunc(ranked, func(a, b Driver) int {
-		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Value, b.Value))
-	})
+	slices.SortStableFunc(ranked, func(a, b Driver) int { return cmp.Compare(b.score, a.score) })
 	return ranked[:min(len(ranked), reportedDrivers)]
 }

@@ -9,6 +9,7 @@ import (
 // Selection describes the finished instances behind a number of a Report. Empty fields match all instances.
 type Selection struct {
 	IsCompleted     bool   `json:"completed"`
+	IsCanceled      bool   `json:"canceled"`
 	Duration        Range  `json:"duration"`
 	WithoutUserTask bool   `json:"withoutUserTask"`
 	Variant         string `json:"variant"`
@@ -92,7 +93,8 @@ func (f *Finder) Add(r *Rollup, matches func(*Instance) bool) error {
 		})
 	}
 	return r.each(func(i *Instance) error {
-		if hasPath(i) && (!s.IsCompleted || !i.IsCanceled) && o.Period().contains(i.EndedAt) &&
+		hasState := i.IsCanceled && !s.IsCompleted || !i.IsCanceled && !s.IsCanceled
+		if hasPath(i) && hasState && o.Period().contains(i.EndedAt) &&
 			o.Duration.contains(i.Duration()) && s.Duration.contains(i.Duration()) &&
 			(s.Fact == "" || hasFact(i.Facts)) && matches(i) {
 			f.add(Match{i.Key, i.Duration()})

@@ -13,14 +13,15 @@ type Report struct {
 	WithIncident int64 `json:"withIncident"`
 
 	// These fields cover only completed instances.
-	Completed       Durations  `json:"completed"`
-	Histogram       Histogram  `json:"histogram"` // ignores Options.Duration
-	WithinTarget    int64      `json:"withinTarget"`
-	WithoutUserTask int64      `json:"withoutUserTask"`
-	Variants        []*Variant `json:"variants"` // the most frequent ones
-	VariantCount    int        `json:"variantCount"`
-	SlowFrom        int64      `json:"slowFrom"` // the duration at which the slowest 10 % begin
-	Outcomes        []Outcome  `json:"outcomes"`
+	Completed       Durations       `json:"completed"`
+	Histogram       Histogram       `json:"histogram"` // ignores Options.Duration
+	WithinTarget    int64           `json:"withinTarget"`
+	WithoutUserTask int64           `json:"withoutUserTask"`
+	Variants        []*Variant      `json:"variants"` // the most frequent ones
+	VariantCount    int             `json:"variantCount"`
+	SlowFrom        int64           `json:"slowFrom"` // the duration at which the slowest 10 % begin
+	Outcomes        []Outcome       `json:"outcomes"`
+	Values          []VariableValue `json:"values"` // by name and value
 
 	Elements  map[string]*Element   `json:"elements"`
 	Flows     map[string]int64      `json:"flows"`

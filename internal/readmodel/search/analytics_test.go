@@ -116,14 +116,16 @@ func TestAnalytics(t *testing.T) {
 				return isCompleted(c) && c.EndedAt-c.StartedAt >= from && c.EndedAt-c.StartedAt < to
 			}
 		}
+		south := slices.IndexFunc(r.Values, func(v analytics.VariableValue) bool { return v.Value == `"south"` })
 		endsRejected := func(c claim) bool { return isCompleted(c) && c.isRejected }
 		for _, c := range []struct {
 			number int64
 			selection
 			matches func(claim) bool
 		}{
+			{r.Canceled, selection{IsCanceled: true}, func(c claim) bool { return c.State == "TERMINATED" }},
 			{r.WithinTarget, selection{IsCompleted: true, Duration: analytics.Range{To: o.Target + 1}}, took(0, o.Target+1)},
-			{r.Outcomes[0].Drivers[0].Matches, selection{IsCompleted: true, Duration: analytics.Range{From: r.SlowFrom},
+			{r.Values[south].Matches[0], selection{IsCompleted: true, Duration: analytics.Range{From: r.SlowFrom},
 				Fact: "variable", ID: "region", Value: `"south"`}, took(r.SlowFrom, 9*day)},
 			{r.Groups["south"].Overdue, selection{Fact: "group", ID: "south", IsOverdue: true}, took(day+1, 9*day)},
 			{r.Variants[1].Completed.Count, selection{IsCompleted: true, Variant: r.Variants[1].ID}, endsRejected},

@@ -50,7 +50,7 @@ export function Cluster() {
             )}
             {disk && (
               <div>
-                <dt>Free disk space</dt>
+                <dt>Free disk space{serverInfo.data === 'PostgreSQL' && " for this node's cache"}</dt>
                 <dd className={disk.full ? 'error' : ''}>
                   {formatBytes(disk.free)}
                   {disk.full && ', new work is rejected'}

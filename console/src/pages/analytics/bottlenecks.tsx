@@ -4,6 +4,7 @@ import { sum } from '../../api/series'
 import { type Badge, Diagram, ModelStatus } from '../../components/diagram'
 import { useUrlState } from '../../lib/url-state'
 import { heatClass } from '../processes/heatmap'
+import { useSubsets } from './instances'
 import { type Analysis, formats, type Metric, MetricTable, ratio, union } from './metrics'
 import { Panel, useChoice } from './panel'
 
@@ -83,6 +84,11 @@ export function Bottlenecks({ definition, ...analysis }: Analysis & { definition
   const variant = variants.find((v) => v.id === params.get('variant'))
   const valueAt = (id: string) => metric.value(report, id) ?? 0
   const took = (flow: SequenceFlow) => ({ flow: flow.id })
+  const subsets = useSubsets()
+  const openInstances = (id: string) => {
+    if (report.flows[id]) subsets.open({ flow: id })
+    else if (report.elements[id]) subsets.open(metric.subset(id, report))
+  }
   const showHeatmap = (
     <button className="btn small" onClick={() => updateUrl({ variant: undefined })}>
       Show heatmap
@@ -100,6 +106,7 @@ export function Bottlenecks({ definition, ...analysis }: Analysis & { definition
         {model ? (
           <Diagram
             xml={model.xml}
+            onSelect={variant ? undefined : openInstances}
             label={model.title || model.process}
             {...(variant ? highlight(model, variant.flows) : heatmap(report, model, metric))}
           />

@@ -31,6 +31,7 @@ export interface ChartProps {
   marker?: { position: number; label: string } // a vertical line; the position counts categories from the left edge
   faded?: boolean[] // by category
   onSelect?: (first: number, last: number) => void // called after a click or a drag over categories
+  onOpen?: (series: number, category: number) => void // called after a click on a bar or point
 }
 
 // durationStep returns a round distance for at most six ticks.
@@ -73,6 +74,7 @@ function configure({ labels, unit, series, marker, faded }: ChartProps): ChartCo
         borderWidth: isBaseline ? 1 : dataset.type === 'line' ? 2 : 0,
         borderDash: isBaseline ? [4, 3] : [],
         pointRadius: 1.5,
+        pointHitRadius: 6,
         maxBarThickness: 64,
       })),
     },
@@ -107,7 +109,7 @@ function configure({ labels, unit, series, marker, faded }: ChartProps): ChartCo
 }
 
 // Chart draws bars and lines in the colors of the current theme.
-export function Chart({ onSelect, ...props }: ChartProps) {
+export function Chart({ onSelect, onOpen, ...props }: ChartProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const chart = useRef<ChartJs<'bar' | 'line'>>(undefined)
   const [drag, setDrag] = useState<[number, number]>()
@@ -126,6 +128,9 @@ export function Chart({ onSelect, ...props }: ChartProps) {
   const xOf = (e: { clientX: number }) => e.clientX - canvas.current!.getBoundingClientRect().left
   const categoryAt = (x: number) =>
     Math.max(0, Math.min(props.labels.length - 1, chart.current!.scales.x.getValueForPixel(x)!))
+  // Preact passes native events to handlers.
+  const pointAt = (e: unknown) =>
+    onOpen && chart.current!.getElementsAtEventForMode(e as Event, 'nearest', { intersect: true }, false).at(0)
   return (
     <div className={onSelect ? 'analytics-chart selectable' : 'analytics-chart'}>
       <canvas
@@ -138,7 +143,14 @@ export function Chart({ onSelect, ...props }: ChartProps) {
           e.currentTarget.setPointerCapture(e.pointerId)
           setDrag([xOf(e), xOf(e)])
         }}
-        onPointerMove={(e) => drag && setDrag([drag[0], xOf(e)])}
+        onClick={(e) => {
+          const point = pointAt(e)
+          if (point) onOpen?.(point.datasetIndex, point.index)
+        }}
+        onPointerMove={(e) => {
+          e.currentTarget.style.cursor = pointAt(e) ? 'pointer' : ''
+          if (drag) setDrag([drag[0], xOf(e)])
+        }}
         onPointerUp={() => drag && onSelect?.(categoryAt(Math.min(...drag)), categoryAt(Math.max(...drag)))}
         onLostPointerCapture={() => setDrag(undefined)}
       />

@@ -1,9 +1,10 @@
+import type { ReactNode } from 'react'
 import type { Bin, Interval, Report } from '../../api/analytics'
 import { type DurationRange, toDurationRangeText } from '../../lib/duration'
-import { formatCount, formatDay, formatDuration, formatTime } from '../../lib/format'
+import { formatDay, formatDuration, formatTime } from '../../lib/format'
 import { useUrlState } from '../../lib/url-state'
 import { Chart, type ChartProps, type Style } from './chart'
-import type { Subset } from './instances'
+import { activeSubset, CountLink, type Subset, useSubsets } from './instances'
 import { type Analysis, forPresent, type Metric, MetricTable } from './metrics'
 import { Panel, useChoice } from './panel'
 import { between, unfinished } from './requests'
@@ -11,7 +12,7 @@ import { between, unfinished } from './requests'
 interface ChartPanelProps<T> extends Pick<ChartProps, 'title' | 'marker' | 'faded' | 'onSelect'> {
   analysis: Analysis
   param: string // the URL parameter that selects the table view
-  note: string
+  note: ReactNode
   empty: string
   header: string
   noun: string
@@ -34,6 +35,13 @@ function ChartPanel<T>(props: ChartPanelProps<T>) {
     ...seriesOf(report),
     ...compared.map((s) => ({ ...s, label: `${s.label}, ${baselineName}`, isBaseline: true })),
   ]
+  const subsets = useSubsets()
+  const openPoint = (seriesIndex: number, category: number) => {
+    const drawn = metrics.filter((m) => m.style)
+    const isBaseline = seriesIndex >= drawn.length
+    const subset = drawn[seriesIndex % drawn.length].subset(rows[category], isBaseline ? baseline! : report)
+    subsets.open({ ...subset, isBaseline })
+  }
   const { unit } = metrics[0]
   const hasData = series.some((s) => s.data.some((value) => (unit === 'count' ? value : value !== null)))
   return (
@@ -49,7 +57,13 @@ function ChartPanel<T>(props: ChartPanelProps<T>) {
           metrics={metrics}
         />
       ) : (
-        <Chart {...chart} labels={rows.map(label)} unit={unit} series={series} />
+        <Chart
+          {...chart}
+          labels={rows.map(label)}
+          unit={unit}
+          series={series}
+          onOpen={chart.onSelect ? undefined : openPoint}
+        />
       )}
     </Panel>
   )
@@ -69,7 +83,7 @@ function intervalRows({ intervals, now }: Report) {
 
 const perInterval = (
   value: (interval: Interval) => number | undefined,
-  subset: (interval: Interval, report: Report) => Subset | undefined,
+  subset: (interval: Interval, report: Report) => Subset,
 ): Pick<Metric<number>, 'value' | 'subset'> => ({
   value: (r, row) => r.intervals[row] && value(r.intervals[row]),
   subset: (row, r) => subset(r.intervals[row], r),
@@ -78,7 +92,7 @@ const perInterval = (
 export function Volume(analysis: Analysis) {
   const started = (i: Interval) => ({ filter: { startDate: between(i.from, i.to) } })
   const finished = (i: Interval) => ({ bounds: [i.from, i.to], anyDuration: true })
-  const active = (i: Interval, r: Report) => (i.to > r.now ? { filter: unfinished } : undefined)
+  const active = (i: Interval, r: Report) => activeSubset(r, i.to)
   return (
     <ChartPanel
       {...intervalRows(analysis.report)}
@@ -189,7 +203,13 @@ export function DurationHistogram(analysis: Analysis) {
       analysis={analysis}
       param="histogram"
       title="Duration distribution"
-      note={`Without the ${formatCount(analysis.report.active)} still active. Drag over the bars to filter the page.`}
+      note={
+        <>
+          Without the{' '}
+          <CountLink count={analysis.report.active} noun="still active" subset={activeSubset(analysis.report)} />. Drag
+          over the bars to filter the page.
+        </>
+      }
       empty={noneCompleted}
       header="Duration"
       noun="duration range"

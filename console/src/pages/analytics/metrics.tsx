@@ -42,7 +42,7 @@ export interface Metric<T> {
   name: string
   unit: Unit
   value: (report: Report, row: T) => number | undefined
-  subset: (row: T, report: Report) => Subset | undefined
+  subset: (row: T, report: Report) => Subset
 }
 
 // MetricValue shows a number as a link to its instances, or a dash if it is unknown.

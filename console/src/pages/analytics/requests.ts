@@ -70,6 +70,18 @@ export function narrow(filter: InstanceFilter, conditions: InstanceFilter): Inst
   return conflicts.length ? intersect(merged, Object.fromEntries(conflicts)) : merged
 }
 
+// narrowToActiveAt restricts a compiled filter to the instances that had started but not finished before a time.
+export function narrowToActiveAt(filter: InstanceFilter, time: number): InstanceFilter {
+  const at = new Date(time).toISOString()
+  const started = narrow(filter, { startDate: { $lt: at } })
+  const endedLater = { endDate: { $gte: at } }
+  if (filter.endDate || filter.$or?.[0].endDate) return narrow(started, endedLater)
+  return {
+    ...started,
+    $or: [endedLater, { endDate: { $exists: false } }].flatMap((end) => intersect(started, end).$or!),
+  }
+}
+
 export const between = (from: number, to: number) => ({
   $gte: new Date(from).toISOString(),
   $lt: new Date(to).toISOString(),

@@ -1,11 +1,17 @@
+import type { ReactNode } from 'react'
 import { formatCount, formatDuration, plural } from '../../lib/format'
+import { activeSubset, CountLink } from './instances'
 import { type Analysis, type Metric, MetricValue, ratio, type Unit } from './metrics'
-import { between, unfinished } from './requests'
+import { between } from './requests'
 
-type Tile = Metric<undefined> & { note: string }
+type Tile = Metric<undefined> & { note: ReactNode }
 
 function tilesOf({ report, request: { target } }: Analysis): Tile[] {
-  const ofCompleted = `of ${formatCount(report.completed.count)} completed`
+  const ofCompleted = (
+    <>
+      of <CountLink count={report.completed.count} noun="completed" subset={{ completed: true }} />
+    </>
+  )
   const percentile = (name: string, key: 'p50' | 'p90'): Tile => ({
     name,
     note: ofCompleted,
@@ -23,7 +29,11 @@ function tilesOf({ report, request: { target } }: Analysis): Tile[] {
     },
     {
       name: 'Completed',
-      note: `and ${formatCount(report.canceled)} canceled`,
+      note: (
+        <>
+          and <CountLink count={report.canceled} noun="canceled" subset={{ canceled: true }} />
+        </>
+      ),
       unit: 'count',
       value: (r) => r.completed.count,
       subset: () => ({ completed: true }),
@@ -33,7 +43,7 @@ function tilesOf({ report, request: { target } }: Analysis): Tile[] {
       note: report.intervals.at(-1)!.to > report.now ? 'now' : 'at the end of the period',
       unit: 'count',
       value: (r) => r.active,
-      subset: (_, r) => (r.intervals.at(-1)!.to > r.now ? { filter: unfinished } : undefined),
+      subset: (_, r) => activeSubset(r),
     },
     percentile('Median duration', 'p50'),
     percentile('90th percentile', 'p90'),
@@ -46,7 +56,11 @@ function tilesOf({ report, request: { target } }: Analysis): Tile[] {
     },
     {
       name: 'With incident',
-      note: `of ${formatCount(report.completed.count + report.canceled)} finished`,
+      note: (
+        <>
+          of <CountLink count={report.completed.count + report.canceled} noun="finished" subset={{}} />
+        </>
+      ),
       unit: 'share',
       value: (r) => ratio(r.withIncident, r.completed.count + r.canceled),
       subset: () => ({ fact: 'incident' }),

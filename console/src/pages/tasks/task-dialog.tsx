@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Dialog } from '../../components/dialog'
+import { FormActions } from '../../components/form-dialog'
 import { t } from '../../lib/i18n'
 import { CommandFailure, useTaskCommand } from './task-command'
 
@@ -29,14 +30,7 @@ export function TaskDialog({ title, action, onSubmit, onClose, children }: TaskD
       >
         {children}
         <CommandFailure failure={command.failure} />
-        <div className="dialog-actions">
-          <button className="btn primary" type="submit" disabled={command.isPending}>
-            {action}
-          </button>
-          <button className="btn" type="button" disabled={command.isPending} onClick={onClose}>
-            {t('Back')}
-          </button>
-        </div>
+        <FormActions action={action} cancel={t('Back')} isPending={command.isPending} onCancel={onClose} />
       </form>
     </Dialog>
   )
