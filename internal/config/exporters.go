@@ -177,6 +177,10 @@ func (c *Config) setExporterField(name, field, value string) error {
 // validateExporters checks the settings that all sinks share. Package exporter checks the others.
 func (c *Config) validateExporters() error {
 	for name, e := range c.Exporters {
+		if name == "webhook" && e.Webhook.URL == "" && len(e.Webhook.Secrets) > 0 {
+			return fmt.Errorf("the exporter %q has a secret but no URL: set --export-webhook, or replace "+
+				"TUTTI_EXPORT_WEBHOOK_SECRET with TUTTI_EXPORTERS_NAME_WEBHOOK_SECRET for another exporter", name)
+		}
 		isWebhook := e.Webhook.URL != "" && reflect.ValueOf(e.Kafka).IsZero()
 		isKafka := len(e.Kafka.Brokers) > 0 && reflect.ValueOf(e.Webhook).IsZero()
 		if !isWebhook && !isKafka {

@@ -45,6 +45,13 @@ func TestInvalidExporterSettings(t *testing.T) {
 	}
 }
 
+func TestWebhookSecretWithoutURL(t *testing.T) {
+	_, _, err := load(t, "tutti.exporters.alerts.webhook.url: u", []string{"TUTTI_EXPORT_WEBHOOK_SECRET=s"}, nil)
+	if err == nil || !strings.Contains(err.Error(), "TUTTI_EXPORT_WEBHOOK_SECRET") {
+		t.Errorf("got %v, want an error that names the variable", err)
+	}
+}
+
 func TestDocsListEveryExporterSetting(t *testing.T) {
 	text, err := os.ReadFile(page)
 	if err != nil {
