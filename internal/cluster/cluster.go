@@ -139,7 +139,7 @@ func Open(o Options) (*Cluster, error) {
 	if !o.skipSweeps {
 		c.background.Every(sweepInterval, c.jobs.sweep)
 	}
-	c.background.Go(c.probeBuckets)
+	c.background.Go(func() { probeBuckets(c.background.Context(), c.buckets, c.opts.Logger) })
 	return c, nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"log/slog"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -79,14 +80,13 @@ func (c *Cluster) openBuckets() error {
 }
 
 // probeBuckets logs a warning for each unavailable store. The outage may be temporary, so startup continues.
-func (c *Cluster) probeBuckets() {
-	ctx := c.background.Context()
-	for name, store := range c.buckets {
+func probeBuckets(ctx context.Context, buckets map[string]document.Remote, log *slog.Logger) {
+	for name, store := range buckets {
 		if store == nil {
 			continue
 		}
 		if err := store.Ping(ctx); err != nil && ctx.Err() == nil {
-			c.opts.Logger.Warn("document store is unavailable", "store", name, "error", err)
+			log.Warn("document store is unavailable", "store", name, "error", err)
 		}
 	}
 }
