@@ -36,8 +36,9 @@ func (d *stallDetector) update(healthyFor time.Duration) bool {
 	if time.Since(d.stalledAt) >= d.backoff || store.LastCommitAt().After(d.stalledAt) {
 		d.failure.set(nil)
 	}
+	now := time.Now() // read before StalledFor, so that the commit which ends the stall is later
 	if min(store.StalledFor(), healthyFor) > cmp.Or(o.stallLimit, o.Lease+stallGracePeriod) {
-		d.stalledAt = time.Now()
+		d.stalledAt = now
 		cause := cmp.Or(errors.Unwrap(store.Err()), errors.New("the database does not respond"))
 		if d.failure.set(fmt.Errorf("%w: %w", errReadModelStalled, cause)) {
 			d.backoff = min(max(2*d.backoff, 10*o.Lease), maxStallBackoff)
