@@ -12,7 +12,7 @@ import (
 
 // Now returns the cluster time, by which timers fire.
 func (c *Cluster) Now(ctx context.Context) (now time.Time, err error) {
-	err = c.withNode(ctx, always, func(node *cluster.Cluster) error {
+	err = c.withNode(ctx, anyError, func(node *cluster.Cluster) error {
 		err := node.WaitApplied(ctx)
 		now = time.UnixMilli(node.Now())
 		return err
@@ -40,15 +40,15 @@ func (c *Cluster) ResetClock(ctx context.Context) error {
 }
 
 func (c *Cluster) setClock(ctx context.Context, cmd engine.Command) error {
-	return c.withNode(ctx, always, func(node *cluster.Cluster) error {
+	return c.withNode(ctx, anyError, func(node *cluster.Cluster) error {
 		_, err := node.Execute(ctx, identity.Principal{}, cmd)
 		return err
 	})
 }
 
-// withNode admits use like a request, so that it waits for a running purge or restore. On a database, the node may
-// learn of one only through the failure of use, which is then repeated on the next generation if canRepeat allows it.
-func (c *Cluster) withNode(ctx context.Context, canRepeat func(error) bool, use func(*cluster.Cluster) error) error {
+// withNode waits for a running purge or restore, as a request does, and then calls fn. A purge or restore on another
+// node ends this node's session and can make fn fail. If canRetry accepts that error, fn runs on the next generation.
+func (c *Cluster) withNode(ctx context.Context, canRetry func(error) bool, fn func(*cluster.Cluster) error) error {
 	for previous := (*generation)(nil); ; {
 		g, rejection := c.enter(ctx)
 		if rejection != nil {
@@ -56,16 +56,16 @@ func (c *Cluster) withNode(ctx context.Context, canRepeat func(error) bool, use 
 		}
 		err := func() error {
 			defer g.gate.inFlight.Done()
-			return use(g.inner)
+			return fn(g.inner)
 		}()
-		if err == nil || g == previous || !g.inner.HasSessionEnded() || !canRepeat(err) {
+		if err == nil || g == previous || !g.inner.HasSessionEnded() || !canRetry(err) {
 			return err
 		}
 		previous = g
 	}
 }
 
-func always(error) bool { return true }
+func anyError(error) bool { return true }
 
 func wasNotExecuted(err error) bool {
 	rejection, ok := errors.AsType[*engine.Rejection](err)

@@ -356,7 +356,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 	g.handler = g.api.Sessions(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.HasPrefix(r.URL.Path, "/console") {
 			routes.ServeHTTP(w, r)
-		} else { // API requests skip the chain of private routes
+		} else { // API requests skip the handlers of the console's routes
 			g.console.ServeHTTP(w, r)
 		}
 	}))

@@ -42,9 +42,10 @@ func TestDatabaseRollupsCatchUpOnAllNodes(t *testing.T) {
 	}
 	completeJobs(t, c, 2, 0)
 	expectInstances(t, c, "COMPLETED", 2)
-	_, err := callRollups.send(t.Context(), c.peers()[0], []int64{99})
+	const definition, unknownDefinition = 1, 99
+	_, err := callRollups.send(t.Context(), c.peers()[0], []int64{unknownDefinition}) // CatchUpRollups ignores errors
 	check(t, err)
-	c.CatchUpRollups(t.Context(), []int64{1})
+	c.CatchUpRollups(t.Context(), []int64{definition})
 	eventually(t, "both rollups are stored", func() bool {
 		var stored int
 		check(t, c.store.Readers().QueryRowContext(t.Context(), "SELECT count(*) FROM analytics_rollup").Scan(&stored))

@@ -182,7 +182,8 @@ func (jp *jobPoller) handleHint(_ context.Context, from int64, queue engine.JobQ
 	return none{}, nil
 }
 
-// execute activates jobs. A retired node responds with none instead of an error, so that job streams stay open.
+// execute activates jobs. If the node is retired or its session has ended, execute returns no jobs instead of an
+// error, so that job streams stay open.
 func (jp *jobPoller) execute(
 	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs,
 ) (jobs *engine.Activated, err error) {

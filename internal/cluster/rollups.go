@@ -7,7 +7,7 @@ import "context"
 func (c *Cluster) CatchUpRollups(ctx context.Context, definitions []int64) {
 	c.store.CatchUpRollups(definitions)
 	for _, p := range c.peers() {
-		_, _ = callRollups.sendWithinLease(ctx, p, definitions) // the reader asks again while a backlog remains
+		_, _ = callRollups.sendWithinLease(ctx, p, definitions) // the console retries while a backlog remains
 	}
 }
 

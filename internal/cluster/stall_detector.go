@@ -14,9 +14,9 @@ const (
 
 var errReadModelStalled = errors.New("this node cannot write the read model")
 
-// stallDetector makes a node give up its partitions if it renews its lease but cannot write the read model, for which
-// the searches of all nodes wait. Only leading partitions shows whether the node has recovered, so it tries again after
-// a backoff that doubles with every failure.
+// stallDetector makes a node give up its partitions if it renews its lease but cannot write the read model. Such a
+// node blocks the searches of all nodes. A node without partitions writes nothing and cannot detect its recovery, so it
+// accepts partitions again after a backoff that doubles with every failure.
 type stallDetector struct {
 	m       *member
 	failure errorState // set during the backoff

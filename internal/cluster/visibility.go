@@ -50,7 +50,7 @@ func (c *Cluster) WaitKeyVisible(ctx context.Context, key int64) error {
 		return c.WaitVisible(ctx)
 	}
 	v := c.member.visibility
-	return v.explain(v.wait(ctx, func(n int32) bool { return n == 1 || n == engine.PartitionOf(key) }))
+	return v.addLagToTimeout(v.wait(ctx, func(n int32) bool { return n == 1 || n == engine.PartitionOf(key) }))
 }
 
 // flush waits until the read model has a local partition's acknowledged batches, and at least those up to position.
@@ -73,12 +73,11 @@ type visibility struct {
 	lag    errorState // the last LagError since a round succeeded
 }
 
-// LagError is the cause of a wait for the read model that has timed out.
+// LagError lists the partitions whose read model was behind when a wait timed out.
 type LagError struct{ Partitions []int32 }
 
 func (e *LagError) Error() string {
-	return fmt.Sprintf("the partitions %v have no leader that keeps their read model current: "+
-		"check /actuator/health on each node", e.Partitions)
+	return fmt.Sprintf("partitions %v are behind: check /actuator/health on each node", e.Partitions)
 }
 
 func newVisibility(m *member) *visibility {
@@ -100,13 +99,13 @@ func (v *visibility) waitForAll(ctx context.Context) error {
 	for {
 		_, err := v.rounds.Do(ctx)
 		if !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil || v.m.Err() != nil {
-			return v.explain(err)
+			return v.addLagToTimeout(err)
 		}
 	}
 }
 
-// explain adds the lagging partitions to a timeout.
-func (v *visibility) explain(err error) error {
+// addLagToTimeout joins the last LagError to err if err is a timeout.
+func (v *visibility) addLagToTimeout(err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return errors.Join(err, v.lag.Err())
 	}

@@ -34,13 +34,13 @@ DO $$ DECLARE invalid text; BEGIN
   LOOP EXECUTE 'DROP INDEX tutti.' || invalid; END LOOP;
 END $$;`
 
-// tryIndexLock admits one builder, also if the server still runs the statement of one that has crashed. It must not
-// wait: a build waits for all older snapshots, including that of a waiting statement.
+// tryIndexLock returns false if another process holds the lock, or if the server still runs the build of a crashed
+// process. Waiting for the lock would deadlock, because a build waits for the snapshots of all older statements.
 const tryIndexLock = `SELECT pg_try_advisory_xact_lock(500186772585000) AND NOT EXISTS (
 	SELECT FROM pg_stat_progress_create_index JOIN pg_class ON oid = relid
 	WHERE datname = current_database() AND relnamespace = 'tutti'::regnamespace)`
 
-// missingIndexes returns the indexes that are absent or invalid. Those of a newer schema are left to its version.
+// missingIndexes returns the indexes that are absent or invalid. It returns none for another schema version.
 func (db *DB) missingIndexes(ctx context.Context) ([]readmodel.Index, error) {
 	ctx, cancel := context.WithTimeout(ctx, statementTimeout)
 	defer cancel()
@@ -59,7 +59,7 @@ func (db *DB) missingIndexes(ctx context.Context) ([]readmodel.Index, error) {
 func (db *DB) buildIndexesWithRetry() {
 	ctx, log := db.background.Context(), db.opts.Logger
 	if db.opts.SkipMigration {
-		if missing, _ := db.missingIndexes(ctx); len(missing) > 0 { // the renewal reports an unavailable database
+		if missing, _ := db.missingIndexes(ctx); len(missing) > 0 { // the lease renewal reports an unavailable database
 			log.Warn("Indexes are missing or invalid, so searches may be slow. Run tutti database migrate.",
 				"indexes", len(missing))
 		}
@@ -78,23 +78,23 @@ func (db *DB) buildIndexes(ctx context.Context) error {
 		if len(missing) == 0 {
 			return err
 		}
-		if wasLocked, err := db.tryWithIndexLock(ctx, db.createMissingIndexes); wasLocked || err != nil {
+		if gotLock, err := db.tryWithIndexLock(ctx, db.createMissingIndexes); gotLock || err != nil {
 			return err
 		}
 		service.Sleep(ctx, indexLockInterval) // the next query fails once ctx is done
 	}
 }
 
-// tryWithIndexLock calls build unless another process is building, and cancels it if the lock is lost.
+// tryWithIndexLock calls build unless another process is building, and cancels the call if the lock is lost.
 //
 // A session lock would not work through a pooler, so an idle transaction holds the lock. It has neither a snapshot nor
 // an id, so it delays neither the build nor vacuum. The server ends it if this process stops pinging.
-func (db *DB) tryWithIndexLock(ctx context.Context, build func(context.Context) error) (wasLocked bool, err error) {
+func (db *DB) tryWithIndexLock(ctx context.Context, build func(context.Context) error) (gotLock bool, err error) {
 	options := pgx.TxOptions{BeginQuery: "BEGIN; SET LOCAL idle_in_transaction_session_timeout = '1min'"}
 	err = pgx.BeginTxFunc(ctx, db.general, options, func(tx pgx.Tx) error {
 		// The extended protocol would keep the statement's snapshot.
-		err := tx.QueryRow(ctx, tryIndexLock, pgx.QueryExecModeSimpleProtocol).Scan(&wasLocked)
-		if err != nil || !wasLocked {
+		err := tx.QueryRow(ctx, tryIndexLock, pgx.QueryExecModeSimpleProtocol).Scan(&gotLock)
+		if err != nil || !gotLock {
 			return err
 		}
 		ctx, abort := context.WithCancel(ctx)
@@ -111,10 +111,10 @@ func (db *DB) tryWithIndexLock(ctx context.Context, build func(context.Context) 
 		})
 		return build(ctx)
 	})
-	return wasLocked, err
+	return gotLock, err
 }
 
-// createMissingIndexes uses a connection outside the pools, which are too small to spare a second one for long.
+// createMissingIndexes uses a connection outside the pools, which are small and already supply that of the lock.
 func (db *DB) createMissingIndexes(ctx context.Context) error {
 	missing, err := db.missingIndexes(ctx)
 	if err != nil {

@@ -58,7 +58,7 @@ func (f *demoFlags) serveHistory(ctx context.Context, out io.Writer) (err error)
 
 // writeHistory seeds a new data directory, which it removes after a failure.
 func (f *demoFlags) writeHistory(ctx context.Context, out io.Writer) error {
-	dir, err := filepath.Abs(f.output) // so that a directory can have the name config.InMemory
+	dir, err := filepath.Abs(f.output) // otherwise "memory" would select in-memory storage
 	if err == nil {
 		err = os.Mkdir(dir, 0o700)
 	}

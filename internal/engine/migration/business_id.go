@@ -8,7 +8,7 @@ import (
 
 // The unique business id of an instance that was imported or started by a message can be indexed on another partition.
 // A migration to another process first reserves the id for the target process there. The instance keeps running
-// meanwhile, so the migration then starts again, and cancels the reservation if it is rejected.
+// meanwhile, so the migration is validated again after the response. A rejected migration cancels its reservation.
 
 const businessIDInUse = "Process '%s' already has an active instance with the business id '%s'."
 
@@ -58,7 +58,7 @@ func (r *Reservation) Receiver(routing state.Routing) int32 {
 	return routing.CorrelationPartition(r.Progress.Reserved.ID)
 }
 
-// send uses the same sender as the releases of business ids, so that it cannot overtake them.
+// send queues r under the same sender as the releases of business ids, so that r cannot overtake them.
 func (r *Reservation) send(tx *engine.Tx) { tx.Outbox.SendAs(0, r.Receiver(tx.Routing()), r) }
 
 // Handle implements engine.PartitionMessage.
@@ -86,17 +86,17 @@ func (r *Reservation) Handle(tx *engine.Tx, from int32) {
 	}
 }
 
-// targetID returns the instance's business id in the target process, and whether the migration changes its index entry.
-func (m *plan) targetID(p *state.Process) (id state.BusinessID, isChanged bool) {
+// targetBusinessID returns the instance's business id in the target process, and whether its index entry changes.
+func (m *plan) targetBusinessID(p *state.Process) (id state.BusinessID, isChanged bool) {
 	id = p.ScopedBusinessID()
 	id.ProcessID = m.to.Definition.ID
 	return id, id.ID != "" && p.Parent == 0 && id.ProcessID != p.ProcessID
 }
 
-// requestReservation reports whether the migration has to wait for a reservation, which it then requests.
+// requestReservation requests a reservation if the migration needs one, and reports whether it did.
 func (m *plan) requestReservation(progress *Progress) bool {
 	p := m.tx.Instances.Process(m.root.Instance.Key)
-	id, isChanged := m.targetID(p)
+	id, isChanged := m.targetBusinessID(p)
 	if !isChanged || p.BusinessIDPartition == 0 || !m.tx.Options().UniqueBusinessIDs {
 		return false
 	}
@@ -107,7 +107,7 @@ func (m *plan) requestReservation(progress *Progress) bool {
 
 // checkBusinessID adds a problem unless the instance can have its business id in the target process.
 func (m *plan) checkBusinessID(p *state.Process) {
-	switch id, isChanged := m.targetID(p); {
+	switch id, isChanged := m.targetBusinessID(p); {
 	case !isChanged || !m.tx.Options().UniqueBusinessIDs || m.reserved.Holder != 0:
 	case m.tx.State.BusinessIDs.Holder(id) != 0:
 		m.addProblem(businessIDInUse, id.ProcessID, id.ID)
@@ -118,14 +118,15 @@ func (m *plan) checkBusinessID(p *state.Process) {
 
 // moveBusinessID frees the business id in the source process and holds it in the target process.
 func (m *plan) moveBusinessID(p *state.Process) {
-	id, isChanged := m.targetID(p)
+	id, isChanged := m.targetBusinessID(p)
 	if !isChanged {
 		return
 	}
 	indexedOn := p.BusinessIDPartition
 	engine.ReleaseBusinessID(m.tx, p)
 	if m.reserved.Holder != 0 {
-		if p.BusinessIDPartition = indexedOn; indexedOn != 0 {
+		if indexedOn != 0 { // the reservation becomes the index entry
+			p.BusinessIDPartition = indexedOn
 			return
 		}
 		m.tx.State.BusinessIDs.Remove(id, m.reserved.Holder) // engine.Repartition has moved the reservation here

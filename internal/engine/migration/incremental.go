@@ -39,7 +39,7 @@ type Progress struct {
 	Operation string // operation for the audit log; empty if not audited
 	Actor     identity.Ref
 
-	Reserved reservedID // until the instance holds it
+	Reserved reservedID // the business id in the target process; cleared when the migration is accepted
 }
 
 // Fields implements codec.Fields.
@@ -62,7 +62,8 @@ func (progress *Progress) Fields(c *codec.Codec) {
 	c.Nested(progress.Reserved.Fields)
 }
 
-// respond sends the result to the client or batch operation that requested the migration.
+// respond sends the result to the client or batch operation that requested the migration. It also cancels a
+// reservation that the migration has not used.
 func (progress *Progress) respond(tx *engine.Tx, rejection *engine.Rejection) {
 	progress.Reserved.cancel(tx)
 	if progress.ReportTo != 0 {

@@ -140,8 +140,8 @@ func (c *Cache) Get(key []byte, read func([]byte)) bool {
 	})
 }
 
-// Set implements KV. It skips the write if the cached row already has the value, as a scope does after one of its
-// children was replaced by the next.
+// Set implements KV. It skips the write if the cached row already has the value. That is common for a scope in
+// which one child has ended and the next has started.
 func (c *Cache) Set(key, value []byte) {
 	c.writes++
 	id, isCacheable := groupOf(key)

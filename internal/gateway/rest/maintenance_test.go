@@ -202,7 +202,7 @@ func TestRestorePermissionAllowsModeChange(t *testing.T) {
 // TestRestoreRequests covers the selection and the status. The server command's tests replace real data.
 func TestRestoreRequests(t *testing.T) {
 	forBothBases(t, func(t *testing.T, below func(string) string) {
-		s := openNode(t, cluster.Options{Dir: t.TempDir()}, APIOptions{}) // the controller is that of a data directory
+		s := openNode(t, cluster.Options{Dir: t.TempDir()}, APIOptions{}) // this controller needs a data directory
 		running, finish := context.WithCancel(t.Context())
 		defer finish()
 		s = s.withOptions(APIOptions{Maintenance: newController(t, maintenance.Options{

@@ -54,7 +54,7 @@ func PooledURL(t testing.TB) string {
 	return ThroughPooler(t, URL(t))
 }
 
-// ThroughPooler returns the URL at which PgBouncer serves a database that URL has created.
+// ThroughPooler returns the URL at which PgBouncer serves a database. The argument is a result of [URL].
 func ThroughPooler(t testing.TB, database string) string {
 	t.Helper()
 	address, err := url.Parse(database)

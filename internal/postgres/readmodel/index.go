@@ -25,7 +25,7 @@ func (i Index) create(kind string) string {
 	return fmt.Sprintf("CREATE %s IF NOT EXISTS %s ON tutti.%s %s", kind, i.Name, i.Table, i.Definition)
 }
 
-// CreateIfTableIsEmpty returns the statement that creates the index only if that takes no time.
+// CreateIfTableIsEmpty returns the statement that creates the index only on an empty table, where that is instant.
 func (i Index) CreateIfTableIsEmpty() string {
 	return fmt.Sprintf("DO $$ BEGIN IF pg_relation_size('tutti.%s') = 0 THEN\n  %s;\nEND IF; END $$",
 		i.Table, i.create("INDEX"))

@@ -13,7 +13,7 @@ import (
 )
 
 // Schema returns the statements that create the read model or add what it lacks. They can be run repeatedly.
-// They add no Indexes to tables with rows, because that would block the writers.
+// They add no secondary indexes to tables with rows, because that would block the writers.
 func Schema() []string {
 	statements := []string{createSchema("tutti")}
 	for _, t := range projection.Tables() {

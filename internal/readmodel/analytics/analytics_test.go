@@ -75,7 +75,7 @@ func TestDriversNeedThirtyInstancesAndAtMostFiftyValues(t *testing.T) {
 	expectJSON(t, `[null,271000,["30 instances","50 values"]]`, err, r.SlowFrom, names)
 }
 
-func TestValuesThatAreNoDriversAreReportedForComparison(t *testing.T) {
+func TestValuesThatAreNotDriversAreReportedForComparison(t *testing.T) {
 	r, err := analyze(encodeRollup(10, func(b *Builder, key int64) {
 		b.SetExecutions(key, []Execution{{ElementID: []string{"even", "odd"}[key%2], Type: "END_EVENT"}})
 		b.AddFact(key, Label{ID: "late", Value: fmt.Sprint(key > 7)})

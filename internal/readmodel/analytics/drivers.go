@@ -39,7 +39,7 @@ type VariableValue struct {
 	Name      string     `json:"name"`
 	Value     string     `json:"value"` // JSON
 	Completed *Durations `json:"completed"`
-	Matches   []int64    `json:"matches"` // the instances with each of Report.Outcomes
+	Matches   []int64    `json:"matches"` // instance counts, in the order of Report.Outcomes
 }
 
 // endEventCounts counts instances by the number of an end event that they reached.

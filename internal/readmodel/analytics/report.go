@@ -21,7 +21,7 @@ type Report struct {
 	VariantCount    int             `json:"variantCount"`
 	SlowFrom        int64           `json:"slowFrom"` // the duration at which the slowest 10 % begin
 	Outcomes        []Outcome       `json:"outcomes"`
-	Values          []VariableValue `json:"values"` // by name and value
+	Values          []VariableValue `json:"values"` // sorted by name and value
 
 	Elements  map[string]*Element   `json:"elements"`
 	Flows     map[string]int64      `json:"flows"`

@@ -29,8 +29,8 @@ func (e *BacklogError) Error() string {
 	return fmt.Sprintf("the server is summarizing finished instances; steps remaining: %d", e.Remaining)
 }
 
-// exceedsBudget reports whether to give up after some of the stale rollups. It extrapolates for a large backlog, so
-// that a request which cannot succeed wastes little time.
+// exceedsBudget reports whether Each should give up after computing done of total stale rollups. For a large backlog
+// it extrapolates from a fraction of the budget, so that a request which cannot succeed wastes little time.
 func (r RollupReader) exceedsBudget(elapsed time.Duration, done, total int) bool {
 	const largeBacklog, sampleDivisor = 32, 25
 	if total > largeBacklog && elapsed > r.Budget/sampleDivisor {

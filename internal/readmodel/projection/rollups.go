@@ -109,11 +109,11 @@ const (
 	busyRowsPerSecond = 2000
 	busyPauseFactor   = 40 // limits the updates to 2.5 % of one core
 
-	catchUpTime        = 3 * time.Second // per request; the console repeats its request sooner
+	catchUpDuration    = 3 * time.Second // per request; the console repeats its request sooner
 	maxCatchUpRequests = 4
 )
 
-// MaintainRollups updates stale rollups until ctx ends. It pauses for as long as it works, and much longer while the
+// MaintainRollups updates stale rollups until ctx ends. It sleeps half of the time, and much longer while the
 // store is busy. It passes failures to report and retries later.
 func (s *Store) MaintainRollups(ctx context.Context, report func(error)) {
 	for pause := rollupInterval; ; {
@@ -146,8 +146,8 @@ func (s *Store) MaintainRollups(ctx context.Context, report func(error)) {
 	}
 }
 
-// CatchUpRollups makes MaintainRollups work on some definitions for catchUpTime, even if the store is busy. It does not
-// block, and drops the request if too many are waiting.
+// CatchUpRollups makes MaintainRollups work on some definitions for catchUpDuration, even if the store is busy. It does
+// not block, and drops the request if too many are waiting.
 func (s *Store) CatchUpRollups(definitions []int64) {
 	select {
 	case s.catchUp <- definitions:
@@ -155,9 +155,9 @@ func (s *Store) CatchUpRollups(definitions []int64) {
 	}
 }
 
-// updateRollupsForReader serves a call of CatchUpRollups. It pauses for as long as it works.
+// updateRollupsForReader serves a call of CatchUpRollups. It sleeps half of the time.
 func (s *Store) updateRollupsForReader(ctx context.Context, definitions []int64) error {
-	for end := time.Now().Add(catchUpTime); time.Now().Before(end); {
+	for end := time.Now().Add(catchUpDuration); time.Now().Before(end); {
 		start := time.Now()
 		if hasMore, err := s.UpdateRollups(ctx, definitions...); !hasMore || !service.Sleep(ctx, time.Since(start)) {
 			return err
@@ -167,7 +167,7 @@ func (s *Store) updateRollupsForReader(ctx context.Context, definitions []int64)
 }
 
 // UpdateRollups updates some stale rollups of the store's partitions, and reports whether others remain. It computes
-// them on a read connection, so it hardly delays the writer. Without definitions, it considers all.
+// them on a read connection, so it hardly delays the writer. If definitions are given, it updates only theirs.
 func (s *Store) UpdateRollups(ctx context.Context, definitions ...int64) (hasMore bool, err error) {
 	stale, updated, err := s.computeRollups(ctx, definitions...)
 	if err == nil && len(updated) > 0 {

@@ -56,7 +56,7 @@ type Store struct {
 
 	writeContext    context.Context // only that of a shared store can be canceled
 	abortWrites     context.CancelFunc
-	lastAttemptTime time.Duration // of writeBatches, even if it failed; only the writer goroutine uses it
+	lastAttemptTime time.Duration // duration of the last writeBatches call; only the writer goroutine uses it
 
 	metadata      *sql.DB       // nil unless the store is shared
 	committed     interner      // the readers' copy of a shared dictionary

@@ -16,8 +16,8 @@ var variableNameTable = &TableSchema{Name: "variable_name", KeyLength: 2,
 const fillVariableNames = "INSERT INTO variable_name SELECT DISTINCT definition, name FROM variable " +
 	"WHERE definition IS NOT NULL AND name IS NOT NULL"
 
-// maxNamesPerDefinition is the number of names from which a definition gets no more, because instances can compute
-// names. The transaction that reaches it may exceed it.
+// maxNamesPerDefinition limits the stored names of a definition, because instances can compute any number of names.
+// The limit is checked once per transaction, so the last transaction may exceed it.
 const maxNamesPerDefinition = 10_000
 
 // Bounds of writer.storedNames.

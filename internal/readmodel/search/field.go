@@ -89,8 +89,8 @@ func nullableField(name string, k kind, value string) *field {
 	return &field{name: name, kind: k, value: value, nullable: true}
 }
 
-// indexedTextField returns the field for a column that is indexed with sqlite.IndexedText. That part of the column
-// suffices for comparisons with shorter strings.
+// indexedTextField returns the field for a column that is indexed with sqlite.IndexedText. Equality with short
+// strings compares only the indexed prefix, so that it can use the index.
 func indexedTextField(name, column string) *field {
 	f := nullableField(name, kindString, column)
 	f.where = func(b *builder, c Condition) error {

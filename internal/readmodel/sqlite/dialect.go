@@ -34,7 +34,8 @@ func UseIndex(index string) string { return " INDEXED BY " + index }
 // IndexedTextLength characters in a database that limits the size of index entries.
 func IndexedText(column string) string { return "/* indexed */ " + column }
 
-// IndexedTextLength counts characters after escaping, which turns a byte into at most two characters.
+// IndexedTextLength is the length of the indexed prefix in characters, after escaping. Escaping turns a byte into at
+// most two characters.
 const IndexedTextLength = 600
 
 // UsePrimaryKey is the hint, placed after a table alias, that rules out all secondary indexes.
