@@ -98,4 +98,12 @@ func TestSchemaWithInternedJobTypesIsRefused(t *testing.T) {
 	if err := migrate(t, url); err == nil || !strings.Contains(err.Error(), "cannot be upgraded") {
 		t.Errorf("got %v", err)
 	}
+	db, err := Open(Options{URL: url})
+	if err == nil {
+		defer db.Close()
+		_, err = db.general.Exec(t.Context(), MigrationScript())
+	}
+	if err == nil || !strings.Contains(err.Error(), "cannot be upgraded") {
+		t.Errorf("the printed script returned %v", err)
+	}
 }

@@ -29,6 +29,16 @@ var schema string
 // lockCluster serializes migrations, joins and changes of the whole cluster. The number is "tutti" in ASCII.
 const lockCluster = "SET LOCAL lock_timeout = '10s';\nSELECT pg_advisory_xact_lock(500186772585);"
 
+const oldSchemaAdvice = "run tutti backup with the version of Tutti that wrote it, " +
+	"and restore the backup into a new database"
+
+// refuseOldSchema checks oldestSchemaVersion in the printed script.
+const refuseOldSchema = `DO $$ BEGIN IF to_regclass('tutti.schema_version') IS NOT NULL THEN
+  IF (SELECT max(version) FROM tutti.schema_version) < %d THEN
+    RAISE 'the schema cannot be upgraded: %s';
+  END IF;
+END IF; END $$;`
+
 // MigrationScript returns the idempotent statements that have the effect of Migrate. They must be sent one at a time,
 // as psql does.
 func MigrationScript() string {
@@ -37,7 +47,8 @@ func MigrationScript() string {
 		names, builds = append(names, i.Name), append(builds, i.CreateConcurrently()+";")
 	}
 	return strings.Join([]string{
-		"BEGIN;", schemaChanges(), fmt.Sprintf(dropInvalidIndexes, strings.Join(names, ",\n    ")), "COMMIT;",
+		"BEGIN;", fmt.Sprintf(refuseOldSchema, oldestSchemaVersion, oldSchemaAdvice), schemaChanges(),
+		fmt.Sprintf(dropInvalidIndexes, strings.Join(names, ",\n    ")), "COMMIT;",
 		"-- These statements do not block writes, and cannot run in a transaction.\n" + strings.Join(builds, "\n"),
 	}, "\n\n")
 }
@@ -97,8 +108,7 @@ func ensureSchema(ctx context.Context, tx pgx.Tx, mayMigrate bool) (version int,
 			version, SchemaVersion)
 	case version >= SchemaVersion:
 	case version > 0 && version < oldestSchemaVersion:
-		err = fmt.Errorf("its schema has version %d, which cannot be upgraded: run tutti backup with the version of "+
-			"Tutti that wrote it, and restore the backup into a new database", version)
+		err = fmt.Errorf("its schema has version %d, which cannot be upgraded: %s", version, oldSchemaAdvice)
 	case mayMigrate:
 		_, err = tx.Exec(ctx, schemaChanges())
 	default:
