@@ -198,6 +198,35 @@ func TestMigrationOfImportedInstanceMovesUniqueBusinessID(t *testing.T) {
 	d.accept(inTarget)
 }
 
+func TestMigrationIsRejectedAfterAPanicInItsReservation(t *testing.T) {
+	for _, inResponse := range []bool{false, true} {
+		d := commandDriver{newTestCluster(1), t}
+		deployText(t, d.testCluster, messageStartModel)
+		d.enableUniqueBusinessIDs()
+		target, _, _ := d.deploy(fileOf(t, "q.bpmn", "process q\nstart s -> user u"))
+		key := d.create("A", `{}`)
+		d.repartition(3)
+		for _, p := range d.partitions {
+			p.engine.Tuning().BeforeStep = func(s engine.Step) {
+				if s.Op != engine.OpMessage {
+					return
+				}
+				r, ok := engine.MessageOf(p.engine.Begin(p.state(), d.now), &s).(*migration.Reservation)
+				if ok && r.IsResponse == inResponse {
+					panic("injected panic")
+				}
+			}
+		}
+		d.reject(&migration.MigrateInstance{Key: key, Target: target.Processes[0].Key,
+			Mapping: []migration.Mapping{{From: "u", To: "u"}}}, "PROCESSING_ERROR")
+		d.accept(&engine.CreateInstance{ProcessID: "q", BusinessID: "A"})
+		d.reject(&engine.CreateInstance{ProcessID: "p", BusinessID: "A"}, "ALREADY_EXISTS")
+		if left, err := d.cancelAll(); err != nil || len(left) != 1 || !strings.Contains(left[0], "dead-letter") {
+			t.Errorf("error %v, leftovers %q, want only a dead letter", err, left)
+		}
+	}
+}
+
 // TestRacingMigrationsKeepBusinessIDsUnique also checks that each gets a response and leaves no reservation behind.
 func TestRacingMigrationsKeepBusinessIDsUnique(t *testing.T) {
 	accepted := 0

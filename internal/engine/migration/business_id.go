@@ -38,6 +38,7 @@ type Reservation struct {
 	Key        int64 // of the process instance
 	Progress   Progress
 	IsResponse bool
+	HasFailed  bool // in a response: the request caused an internal error
 }
 
 // Kind implements engine.PartitionMessage.
@@ -48,6 +49,7 @@ func (r *Reservation) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.Nested(r.Progress.Fields)
 	c.Bool(&r.IsResponse)
+	c.Bool(&r.HasFailed)
 }
 
 // Receiver returns the partition that handles the message.
@@ -72,6 +74,8 @@ func (r *Reservation) Handle(tx *engine.Tx, from int32) {
 			id.Holder = 0
 		}
 		(&Reservation{Key: r.Key, Progress: progress, IsResponse: true}).send(tx)
+	case r.HasFailed:
+		r.ReportFailure(tx, from)
 	case id.Holder == 0:
 		progress.respond(tx, engine.Reject(engine.InvalidState, notMigrated+businessIDInUse, r.Key, id.ProcessID, id.ID))
 	case instance != nil && tx.Scheduler.HasPendingSteps(instance.Root): // only queued steps can be migrated
@@ -84,6 +88,18 @@ func (r *Reservation) Handle(tx *engine.Tx, from int32) {
 		}
 		m.startIncremental(&progress)
 	}
+}
+
+// ReportFailure rejects the migration after the message could not be handled.
+func (r *Reservation) ReportFailure(tx *engine.Tx, _ int32) {
+	progress := r.Progress
+	if !r.IsResponse {
+		progress.Reserved.Holder = 0
+		(&Reservation{Key: r.Key, Progress: progress, IsResponse: true, HasFailed: true}).send(tx)
+		return
+	}
+	progress.respond(tx, engine.Reject(engine.ProcessingError,
+		notMigrated+"An internal error occurred. See the server log for details.", r.Key))
 }
 
 // targetBusinessID returns the instance's business id in the target process, and whether its index entry changes.
