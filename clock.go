@@ -1,6 +1,7 @@
 package tutti
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -12,7 +13,7 @@ import (
 
 // Now returns the cluster time, by which timers fire.
 func (c *Cluster) Now(ctx context.Context) (now time.Time, err error) {
-	err = c.withNode(ctx, anyError, func(node *cluster.Cluster) error {
+	err = c.withNode(ctx, alwaysRetry, func(node *cluster.Cluster) error {
 		err := node.WaitApplied(ctx)
 		now = time.UnixMilli(node.Now())
 		return err
@@ -40,7 +41,7 @@ func (c *Cluster) ResetClock(ctx context.Context) error {
 }
 
 func (c *Cluster) setClock(ctx context.Context, cmd engine.Command) error {
-	return c.withNode(ctx, anyError, func(node *cluster.Cluster) error {
+	return c.withNode(ctx, alwaysRetry, func(node *cluster.Cluster) error {
 		_, err := node.Execute(ctx, identity.Principal{}, cmd)
 		return err
 	})
@@ -48,24 +49,32 @@ func (c *Cluster) setClock(ctx context.Context, cmd engine.Command) error {
 
 // withNode waits for a running purge or restore, as a request does, and then calls fn. A purge or restore on another
 // node ends this node's session and can make fn fail. If canRetry accepts that error, fn runs on the next generation.
+// If no attempt succeeds, an error with an unknown outcome takes precedence over "not executed".
 func (c *Cluster) withNode(ctx context.Context, canRetry func(error) bool, fn func(*cluster.Cluster) error) error {
+	var unknownOutcome error
 	for previous := (*generation)(nil); ; {
 		g, rejection := c.enter(ctx)
 		if rejection != nil {
-			return rejection
+			return cmp.Or(unknownOutcome, error(rejection))
 		}
 		err := func() error {
 			defer g.gate.inFlight.Done()
 			return fn(g.inner)
 		}()
-		if err == nil || g == previous || !g.inner.HasSessionEnded() || !canRetry(err) {
-			return err
+		if err == nil {
+			return nil
+		}
+		if !wasNotExecuted(err) {
+			unknownOutcome = err
+		}
+		if g == previous || !g.inner.HasSessionEnded() || !canRetry(err) {
+			return cmp.Or(unknownOutcome, err)
 		}
 		previous = g
 	}
 }
 
-func anyError(error) bool { return true }
+func alwaysRetry(error) bool { return true }
 
 func wasNotExecuted(err error) bool {
 	rejection, ok := errors.AsType[*engine.Rejection](err)

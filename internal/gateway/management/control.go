@@ -24,7 +24,11 @@ type Control interface {
 	StatusOf(error) int
 }
 
-var errBadRequest = errors.New("invalid request")
+var (
+	errBadRequest = errors.New("invalid request")
+	// errClockUnreadable hides the cause, whose status and text would tell the caller to repeat the change.
+	errClockUnreadable = errors.New("the clock was changed, but the new time is unknown: read it with GET /actuator/clock")
+)
 
 // controlEndpoint returns the body of a successful response.
 type controlEndpoint func(*http.Request, Control) (any, error)
@@ -80,6 +84,8 @@ func controlHandler(control func() (Control, error), status int, endpoint contro
 		switch body, err := endpoint(r.WithContext(ctx), c); {
 		case errors.Is(err, errBadRequest):
 			fail(http.StatusBadRequest, err)
+		case errors.Is(err, errClockUnreadable):
+			fail(http.StatusGatewayTimeout, err)
 		case err != nil:
 			fail(c.StatusOf(err), err)
 		default:
@@ -93,11 +99,19 @@ func readClock(r *http.Request, c Control) (any, error) {
 	return map[string]any{"epochMilli": now.UnixMilli(), "instant": now.UTC().Format(time.RFC3339Nano)}, err
 }
 
+func readChangedClock(r *http.Request, c Control) (any, error) {
+	body, err := readClock(r, c)
+	if err != nil {
+		return nil, errClockUnreadable
+	}
+	return body, nil
+}
+
 func resetClock(r *http.Request, c Control) (any, error) {
 	if err := c.ResetClock(r.Context()); err != nil {
 		return nil, err
 	}
-	return readClock(r, c)
+	return readChangedClock(r, c)
 }
 
 // changeClock returns an endpoint that passes a field of the request body to change.
@@ -112,7 +126,7 @@ func changeClock(field string, change func(Control, context.Context, int64) erro
 		if err := change(c, r.Context(), millis); err != nil {
 			return nil, err
 		}
-		return readClock(r, c)
+		return readChangedClock(r, c)
 	}
 }
 
