@@ -36,9 +36,15 @@ END $$;`
 
 // tryIndexLock returns false if another process holds the lock, or if the server still runs the build of a crashed
 // process. Waiting for the lock would deadlock, because a build waits for the snapshots of all older statements.
-const tryIndexLock = `SELECT pg_try_advisory_xact_lock(500186772585000) AND NOT EXISTS (
-	SELECT FROM pg_stat_progress_create_index JOIN pg_class ON oid = relid
-	WHERE datname = current_database() AND relnamespace = 'tutti'::regnamespace)`
+const tryIndexLock = "SELECT pg_try_advisory_xact_lock(500186772585000) AND NOT " + isBuildingIndex
+
+const isBuildingIndex = `EXISTS (SELECT FROM pg_stat_progress_create_index JOIN pg_class ON oid = relid
+    WHERE datname = current_database() AND relnamespace = to_regnamespace('tutti'))`
+
+// refuseDuringBuild is for the printed script. Its statements would wait for the build, and block the nodes meanwhile.
+const refuseDuringBuild = "DO $$ BEGIN IF " + isBuildingIndex + ` THEN
+  RAISE 'an index is being built: run this script again when pg_stat_progress_create_index is empty';
+END IF; END $$;`
 
 // missingIndexes returns the indexes that are absent or invalid. It returns none for another schema version.
 func (db *DB) missingIndexes(ctx context.Context) ([]readmodel.Index, error) {

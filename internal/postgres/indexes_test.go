@@ -92,6 +92,17 @@ func TestPrintedScriptRebuildsIndexes(t *testing.T) {
 	}
 }
 
+func TestPrintedScriptRefusesToRunDuringAnIndexBuild(t *testing.T) {
+	url, sql, _ := outdatedDatabase(t)
+	pgtest.Connect(t, url).Exec(holdSnapshot)
+	node := joinTestNode(t, url)
+	sql.Await("EXISTS (SELECT" + waitingBuilder + ")")
+	_, err := node.db.general.Exec(t.Context(), MigrationScript())
+	if err == nil || !strings.Contains(err.Error(), "an index is being built") {
+		t.Errorf("the printed script returned %v", err)
+	}
+}
+
 func TestSchemaWithInternedJobTypesIsRefused(t *testing.T) {
 	url := pgtest.URL(t)
 	pgtest.Connect(t, url).Exec("CREATE SCHEMA tutti; CREATE TABLE tutti.schema_version AS SELECT 1 AS version")

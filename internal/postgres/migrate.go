@@ -21,7 +21,7 @@ const oldestSchemaVersion = 2
 
 // featureLevel is the newest level of stored formats and calls between nodes that this version supports. A version that
 // extends them increments it, and uses the additions only once the cluster's level has reached it.
-const featureLevel = 1
+const featureLevel = 2
 
 //go:embed schema.sql
 var schema string
@@ -47,7 +47,7 @@ func MigrationScript() string {
 		names, builds = append(names, i.Name), append(builds, i.CreateConcurrently()+";")
 	}
 	return strings.Join([]string{
-		"BEGIN;", fmt.Sprintf(refuseOldSchema, oldestSchemaVersion, oldSchemaAdvice), schemaChanges(),
+		"BEGIN;", fmt.Sprintf(refuseOldSchema, oldestSchemaVersion, oldSchemaAdvice), refuseDuringBuild, schemaChanges(),
 		fmt.Sprintf(dropInvalidIndexes, strings.Join(names, ",\n    ")), "COMMIT;",
 		"-- These statements do not block writes, and cannot run in a transaction.\n" + strings.Join(builds, "\n"),
 	}, "\n\n")
