@@ -197,11 +197,12 @@ test('the page shows the progress of a server that is catching up, and keeps ask
   let remaining = 4 // other failures get three retries
   await s.page.route(reports, (route) =>
     remaining
-      ? route.fulfill({ status: 503, json: { title: 'CATCHING_UP', detail: `steps remaining: ${remaining}` } })
+      ? route.fulfill({ status: 503, json: { title: 'CATCHING_UP', detail: `summaries remaining: ${remaining}` } })
       : route.fallback(),
   )
   await s.open(`${path}&compare=none`)
-  for (; remaining; remaining--) await s.page.getByText(`Loading analytics… (steps remaining: ${remaining})`).waitFor()
+  for (; remaining; remaining--)
+    await s.page.getByText(`Loading analytics… (summaries remaining: ${remaining})`).waitFor()
   await field('Key figures').waitFor()
 })
 

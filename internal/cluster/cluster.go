@@ -198,7 +198,7 @@ func (c *Cluster) partitionOptions(number int32) partition.Options {
 	}
 	o.Feed = func(position int64, records []record.Record) error {
 		err := c.store.Feed(projection.Batch{Partition: number, Position: position, Records: records})
-		if errors.Is(err, projection.ErrNotAcquired) { // see leader.unblockFeed
+		if errors.Is(err, projection.ErrNotAcquired) { // see leader.releaseStalledReadModel
 			return nil
 		}
 		return err

@@ -60,7 +60,7 @@ func (l *leader) run(ctx context.Context) (err error) {
 	defer compaction.Wait()
 	defer compaction.Stop()
 	l.serve(ctx, p)
-	l.unblockFeed()
+	l.releaseStalledReadModel()
 	return l.handle.close()
 }
 
@@ -184,7 +184,7 @@ func (l *leader) serve(ctx context.Context, p *partition.Partition) {
 	for wasClaimed := false; ; {
 		select {
 		case result := <-l.handovers:
-			l.unblockFeed()
+			l.releaseStalledReadModel()
 			requests := p.HandOver()
 			l.stopExport()
 			result <- requests
@@ -200,9 +200,9 @@ func (l *leader) serve(ctx context.Context, p *partition.Partition) {
 	}
 }
 
-// unblockFeed lets the partition stop even if the queue of a stalled read model is full. The next leader projects the
-// dropped batches from the log.
-func (l *leader) unblockFeed() {
+// releaseStalledReadModel lets the partition stop even if the queue of a stalled read model is full. The next leader
+// projects the dropped batches from the log.
+func (l *leader) releaseStalledReadModel() {
 	if l.m.c.ReadModelErr() != nil {
 		l.m.c.store.Release(l.handle.number)
 	}

@@ -22,23 +22,23 @@ type stallDetector struct {
 	failure errorState // set during the backoff
 
 	// Owned by update.
-	stalledAt time.Time // when a stall was last observed
-	backoff   time.Duration
+	lastStalledAt time.Time // when a stall was last observed
+	backoff       time.Duration
 }
 
 // update reports whether the node should leave the partitions to others. healthyFor is how long its renewals have been
 // punctual, so that an outage of the whole database does not count.
 func (d *stallDetector) update(healthyFor time.Duration) bool {
 	store, o := d.m.c.store, d.m.opts
-	if time.Since(d.stalledAt) > 2*maxStallBackoff {
+	if time.Since(d.lastStalledAt) > 2*maxStallBackoff {
 		d.backoff = 0
 	}
-	if time.Since(d.stalledAt) >= d.backoff || store.LastCommitAt().After(d.stalledAt) {
+	if time.Since(d.lastStalledAt) >= d.backoff || store.LastCommitAt().After(d.lastStalledAt) {
 		d.failure.set(nil)
 	}
-	now := time.Now() // read before StalledFor, so that the commit which ends the stall is later
+	now := time.Now() // read before StalledFor, so that a concurrent commit is later than lastStalledAt
 	if min(store.StalledFor(), healthyFor) > cmp.Or(o.stallLimit, o.Lease+stallGracePeriod) {
-		d.stalledAt = now
+		d.lastStalledAt = now
 		cause := cmp.Or(errors.Unwrap(store.Err()), errors.New("the database does not respond"))
 		if d.failure.set(fmt.Errorf("%w: %w", errReadModelStalled, cause)) {
 			d.backoff = min(max(2*d.backoff, 10*o.Lease), maxStallBackoff)

@@ -49,8 +49,9 @@ func (c *Cluster) WaitKeyVisible(ctx context.Context, key int64) error {
 	if c.member == nil {
 		return c.WaitVisible(ctx)
 	}
-	v := c.member.visibility
-	return v.addLagToTimeout(v.wait(ctx, func(n int32) bool { return n == 1 || n == engine.PartitionOf(key) }))
+	var lag errorState
+	err := c.member.visibility.wait(ctx, func(n int32) bool { return n == 1 || n == engine.PartitionOf(key) }, &lag)
+	return addLagToTimeout(err, &lag)
 }
 
 // flush waits until the read model has a local partition's acknowledged batches, and at least those up to position.
@@ -85,7 +86,7 @@ func newVisibility(m *member) *visibility {
 	v.rounds = service.NewCoalescer(m.background, func(ctx context.Context) (none, error) {
 		ctx, cancel := context.WithTimeout(ctx, 3*m.opts.Lease)
 		defer cancel()
-		err := v.wait(ctx, func(int32) bool { return true })
+		err := v.wait(ctx, func(int32) bool { return true }, &v.lag)
 		if err == nil {
 			v.lag.set(nil)
 		}
@@ -99,21 +100,22 @@ func (v *visibility) waitForAll(ctx context.Context) error {
 	for {
 		_, err := v.rounds.Do(ctx)
 		if !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil || v.m.Err() != nil {
-			return v.addLagToTimeout(err)
+			return addLagToTimeout(err, &v.lag)
 		}
 	}
 }
 
 // addLagToTimeout joins the last LagError to err if err is a timeout.
-func (v *visibility) addLagToTimeout(err error) error {
+func addLagToTimeout(err error, lag *errorState) error {
 	if errors.Is(err, context.DeadlineExceeded) {
-		return errors.Join(err, v.lag.Err())
+		return errors.Join(err, lag.Err())
 	}
 	return err
 }
 
-// wait blocks until the read model has reached the current heads of the selected partitions.
-func (v *visibility) wait(ctx context.Context, isSelected func(partition int32) bool) error {
+// wait blocks until the read model has reached the current heads of the selected partitions. Meanwhile it
+// stores a LagError in lag.
+func (v *visibility) wait(ctx context.Context, isSelected func(partition int32) bool, lag *errorState) error {
 	m := v.m
 	heads, err := m.heads.Do(ctx)
 	if err != nil {
@@ -134,7 +136,7 @@ func (v *visibility) wait(ctx context.Context, isSelected func(partition int32) 
 		if len(missing) == 0 {
 			break
 		}
-		v.lag.set(&LagError{slices.Sorted(maps.Keys(missing))})
+		lag.set(&LagError{slices.Sorted(maps.Keys(missing))})
 		if !m.pause(ctx) {
 			return errors.Join(ctx.Err(), m.Err())
 		}

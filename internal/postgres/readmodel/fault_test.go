@@ -106,6 +106,19 @@ func TestWriteOnASilentConnectionIsRepeated(t *testing.T) {
 	n.expectUsage(1)
 }
 
+func TestAttemptInProgressDoesNotCountAsAStall(t *testing.T) {
+	n, conn := stallInCommit(t, readmodeltest.URL(t))
+	before := n.StalledFor()
+	if after := n.StalledFor(); after != before {
+		t.Errorf("the stall grew from %v to %v during one attempt", before, after)
+	}
+	conn.Close()
+	n.write(2, 2, instance(instanceKey(2, 2), definition(1), "ACTIVE")...)
+	if stalled := n.StalledFor(); stalled != 0 {
+		t.Errorf("stalled for %v after a successful write", stalled)
+	}
+}
+
 // stallInCommit returns a node that has sent half of a transaction, and holds its cursor and the dictionary locked.
 func stallInCommit(t *testing.T, url string) (node, net.Conn) {
 	stalled := make(chan net.Conn)

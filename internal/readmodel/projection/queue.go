@@ -252,7 +252,7 @@ func (s *Store) dequeue() ([]queuedBatch, CursorMove) {
 		s.err = nil // Release may have dropped the batches that failed
 		return nil, CursorMove{}
 	}
-	s.oldest, s.inFlight = s.queue[0].at, n
+	s.oldest, s.inFlight, s.attemptBeganAt = s.queue[0].at, n, time.Now()
 	taken := append([]queuedBatch(nil), s.queue[:n]...)
 	rest := copy(s.queue, s.queue[n:])
 	clear(s.queue[rest:])

@@ -34,9 +34,9 @@ func (l summaryLoader) load() error {
 
 func (l summaryLoader) keyRange() []any { return []any{l.keys[0], l.keys[len(l.keys)-1]} }
 
-// fromWhere returns the clauses that select the instances' rows under the alias x. Scanning a range of the index is
+// rowsClause returns the clauses that select the instances' rows under the alias x. Scanning a range of the index is
 // cheaper than seeking each key, but can return rows of other instances.
-func (l summaryLoader) fromWhere(table string) string {
+func (l summaryLoader) rowsClause(table string) string {
 	from := " FROM " + table + " x" + sqlite.UseIndex(table+"_instance") + " WHERE x.process_instance"
 	if l.isDense {
 		return from + " BETWEEN ? AND ?"
@@ -44,7 +44,7 @@ func (l summaryLoader) fromWhere(table string) string {
 	return from + sqlite.InList
 }
 
-// eachRow runs a query that was built with fromWhere, and skips the rows of other instances. The first column must be
+// eachRow runs a query that was built with rowsClause, and skips the rows of other instances. The first column must be
 // the key of the process instance.
 func (l summaryLoader) eachRow(query string, dest []any, visit func() error) error {
 	if !l.isDense {
@@ -75,7 +75,7 @@ func (l summaryLoader) loadExecutions() error {
 	}
 	query := fmt.Sprintf(`SELECT process_instance, ifnull(element,0), ifnull(type,0), ifnull(flows,0), ifnull(scope,0),
 		CASE WHEN state <> %d THEN %d WHEN ended_at > started_at THEN ended_at - started_at ELSE 0 END%s
-		ORDER BY process_instance`, TextCompleted, analytics.Unknown, l.fromWhere("element_instance"))
+		ORDER BY process_instance`, TextCompleted, analytics.Unknown, l.rowsClause("element_instance"))
 	err := l.eachRow(query, []any{&key, &element, &kind, &flows, &scope, &duration}, func() error {
 		if key != current {
 			flush()
@@ -92,7 +92,7 @@ func (l summaryLoader) loadVariables() error {
 	var key int64
 	label := analytics.Label{Kind: analytics.VariableFact}
 	query := fmt.Sprintf("SELECT process_instance, ifnull(name,''), x.value%s AND scope IS NULL AND "+
-		"octet_length(x.value) <= %d", l.fromWhere("variable"), analytics.MaxValueLength)
+		"octet_length(x.value) <= %d", l.rowsClause("variable"), analytics.MaxValueLength)
 	return l.eachRow(query, []any{&key, &label.ID, &label.Value}, func() error {
 		if !strings.HasPrefix(label.Value, "{") && !strings.HasPrefix(label.Value, "[") {
 			l.builder.AddFact(key, label)
@@ -106,7 +106,7 @@ func (l summaryLoader) loadTasks() error {
 	var assignee string
 	var rest []byte
 	query := fmt.Sprintf(`SELECT process_instance, ifnull(element,0), created_at, ifnull(completed_at,0),
-		ifnull(due_at,0), ifnull(assignee,''), rest%s AND state = %d`, l.fromWhere("user_task"), TextCompleted)
+		ifnull(due_at,0), ifnull(assignee,''), rest%s AND state = %d`, l.rowsClause("user_task"), TextCompleted)
 	dest := []any{&key, &element, &createdAt, &completedAt, &dueAt, &assignee, &rest}
 	return l.eachRow(query, dest, func() error {
 		var task taskExtra
@@ -135,7 +135,7 @@ func (l summaryLoader) loadTasks() error {
 func (l summaryLoader) loadIncidents() error {
 	var key, element, errorType, duration int64
 	query := fmt.Sprintf(`SELECT process_instance, ifnull(element,0), ifnull(error_type,0),
-		ifnull(resolved_at - created_at, %d)%s`, analytics.Unknown, l.fromWhere("incident"))
+		ifnull(resolved_at - created_at, %d)%s`, analytics.Unknown, l.rowsClause("incident"))
 	return l.eachRow(query, []any{&key, &element, &errorType, &duration}, func() error {
 		label := analytics.Label{Kind: analytics.IncidentFact, ID: l.elementID(element), Value: l.dict.Text(errorType)}
 		l.builder.AddFact(key, label, duration)
@@ -148,7 +148,7 @@ func (l summaryLoader) loadRules() error {
 	var name string
 	var rest []byte
 	query := fmt.Sprintf(`SELECT process_instance, decision, ifnull(type,0), ifnull(name,''), rest%s
-		AND process_instance IS NOT NULL AND state <> %d`, l.fromWhere("decision_instance"), TextFailed)
+		AND process_instance IS NOT NULL AND state <> %d`, l.rowsClause("decision_instance"), TextFailed)
 	return l.eachRow(query, []any{&key, &owner, &kind, &name, &rest}, func() error {
 		var decision decisionExtra
 		if err := codec.Decode(rest, &decision); err != nil || l.dict.Text(kind) != "DECISION_TABLE" {

@@ -26,7 +26,7 @@ type BacklogError struct {
 }
 
 func (e *BacklogError) Error() string {
-	return fmt.Sprintf("the server is summarizing finished instances; steps remaining: %d", e.Remaining)
+	return fmt.Sprintf("the server is summarizing finished instances; summaries remaining: %d", e.Remaining)
 }
 
 // exceedsBudget reports whether Each should give up after computing done of total stale rollups. For a large backlog
@@ -51,7 +51,9 @@ func (r RollupReader) Each(definitions []int64, period analytics.Range, visit fu
 	start, done := time.Now(), 0
 	for id := range stale {
 		rollup, err := r.compute(id)
-		if done++; r.exceedsBudget(time.Since(start), done, len(stale)) { // also if compute timed out
+		done++
+		isComplete := err == nil && done == len(stale)
+		if !isComplete && r.exceedsBudget(time.Since(start), done, len(stale)) { // also if compute timed out
 			return &BacklogError{definitions, len(stale)}
 		}
 		if err == nil && rollup.LastEnd >= period.From && rollup.FirstStart < period.To {

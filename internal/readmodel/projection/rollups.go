@@ -122,7 +122,7 @@ func (s *Store) MaintainRollups(ctx context.Context, report func(error)) {
 		case <-ctx.Done():
 			return
 		case definitions := <-s.catchUp:
-			if err := s.updateRollupsForReader(ctx, definitions); err != nil && ctx.Err() == nil {
+			if err := s.serveCatchUpRequest(ctx, definitions); err != nil && ctx.Err() == nil {
 				report(err)
 			}
 			continue
@@ -155,8 +155,8 @@ func (s *Store) CatchUpRollups(definitions []int64) {
 	}
 }
 
-// updateRollupsForReader serves a call of CatchUpRollups. It sleeps half of the time.
-func (s *Store) updateRollupsForReader(ctx context.Context, definitions []int64) error {
+// serveCatchUpRequest updates the rollups that were passed to CatchUpRollups. It sleeps half of the time.
+func (s *Store) serveCatchUpRequest(ctx context.Context, definitions []int64) error {
 	for end := time.Now().Add(catchUpDuration); time.Now().Before(end); {
 		start := time.Now()
 		if hasMore, err := s.UpdateRollups(ctx, definitions...); !hasMore || !service.Sleep(ctx, time.Since(start)) {

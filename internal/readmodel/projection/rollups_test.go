@@ -65,7 +65,7 @@ func TestReaderReportsTheBacklogUntilItsDefinitionHasCaughtUp(t *testing.T) {
 			s.CatchUpRollups([]int64{requested})
 		}
 		for len(s.catchUp) > 0 {
-			if err := s.updateRollupsForReader(t.Context(), <-s.catchUp); err != nil {
+			if err := s.serveCatchUpRequest(t.Context(), <-s.catchUp); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -95,7 +95,7 @@ func (s *Store) isWriterOf(partition int32) bool {
 
 // batchTimeout returns the time limit for writing the next batches. It is short, so that a silent connection is
 // replaced before searches give up, and grows with the duration of the last attempt, so that slow writes succeed.
-func (s *Store) batchTimeout() time.Duration { return max(minWriteTimeout, 4*s.lastAttemptTime) }
+func (s *Store) batchTimeout() time.Duration { return max(minWriteTimeout, 4*s.lastAttemptDuration) }
 
 // writeBatches runs the transaction that stores the writer's changes.
 func (s *Store) writeBatches(ctx context.Context, move CursorMove) error {
@@ -103,18 +103,19 @@ func (s *Store) writeBatches(ctx context.Context, move CursorMove) error {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, s.batchTimeout())
 		defer cancel()
-		defer func(began time.Time) { s.lastAttemptTime = time.Since(began) }(time.Now())
+		defer func(began time.Time) { s.lastAttemptDuration = time.Since(began) }(time.Now())
 	}
 	return s.writer.transaction(ctx, move, s.writer.write)
 }
 
-// StalledFor returns how long batches have been waiting without any write succeeding.
+// StalledFor returns how long batches have been waiting without any write succeeding. An attempt in progress does not
+// count, because it has a time limit and may still succeed.
 func (s *Store) StalledFor() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case !s.oldest.IsZero():
-		return time.Since(laterTime(s.oldest, s.lastCommitAt))
+		return s.attemptBeganAt.Sub(laterTime(s.oldest, s.lastCommitAt))
 	case len(s.queue) > 0:
 		return time.Since(laterTime(s.queue[0].at, s.lastCommitAt))
 	}

@@ -54,9 +54,9 @@ type Store struct {
 	dict      atomic.Pointer[Dictionary]
 	watchers  atomic.Int64
 
-	writeContext    context.Context // only that of a shared store can be canceled
-	abortWrites     context.CancelFunc
-	lastAttemptTime time.Duration // duration of the last writeBatches call; only the writer goroutine uses it
+	writeContext        context.Context // only that of a shared store can be canceled
+	abortWrites         context.CancelFunc
+	lastAttemptDuration time.Duration // of the last writeBatches call; only the writer goroutine uses it
 
 	metadata      *sql.DB       // nil unless the store is shared
 	committed     interner      // the readers' copy of a shared dictionary
@@ -80,6 +80,7 @@ type Store struct {
 	lingerEndedAt  time.Time     // when awaitMoreBatches last returned
 	lastWriteTime  time.Duration // of the last transaction; only the writer goroutine uses it
 	oldest         time.Time     // when the oldest batch in flight was fed; zero if there is none
+	attemptBeganAt time.Time     // when the batches in flight were dequeued
 	lastCommitAt   time.Time
 	inFlight       int
 	err            error

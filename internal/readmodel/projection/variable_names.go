@@ -28,8 +28,11 @@ const (
 
 type variableName struct {
 	definitionKey int64
-	name          string // in writer.storedNames, empty if the definition has reached maxNamesPerDefinition
+	name          string
 }
+
+// limitMarker returns the entry of writer.storedNames for a definition that has reached maxNamesPerDefinition.
+func limitMarker(definitionKey int64) variableName { return variableName{definitionKey: definitionKey} }
 
 // writeVariableNames stores the names of the transaction's variables. A cached name costs no statement.
 func (w *writer) writeVariableNames(ctx context.Context) error {
@@ -37,7 +40,7 @@ func (w *writer) writeVariableNames(ctx context.Context) error {
 	for _, r := range w.changes.byKind[record.KindVariable].rows {
 		v, ok := r.(*record.Variable)
 		if !ok || v.Name == "" || w.storedNames[variableName{v.DefinitionKey, v.Name}] ||
-			w.storedNames[variableName{v.DefinitionKey, ""}] {
+			w.storedNames[limitMarker(v.DefinitionKey)] {
 			continue
 		}
 		names = append(names, variableName{v.DefinitionKey, v.Name})
@@ -65,7 +68,7 @@ func (w *writer) writeVariableNames(ctx context.Context) error {
 		if stored < maxNamesPerDefinition {
 			values = append(values, definition, n.name)
 		} else {
-			w.storedNames[variableName{n.definitionKey, ""}] = true
+			w.storedNames[limitMarker(n.definitionKey)] = true
 		}
 	}
 	return w.db.Upsert(ctx, variableNameTable, values)
