@@ -72,6 +72,8 @@ func TestInvalidSettings(t *testing.T) {
 		hook + "types: variable.*":             "needs the setting variables",
 		hook + "types: inc*, variables: a":     "add variable.* to types",
 		"kafka.brokers: host":                  `found "host"`,
+		"kafka.brokers: u:hidden@h:1":          "use kafka.sasl",
+		broker + "kafka.topic: ..":             "kafka.topic",
 		broker + "kafka.topic: a/b":            "kafka.topic",
 		broker + "kafka.sasl.password: hidden": "a username and a password",
 		broker + "tls.ca: exporter.go":         "expected PEM certificates",

@@ -9,8 +9,10 @@ import (
 	"log/slog"
 	"net"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -59,16 +61,19 @@ func openKafka(ctx context.Context, c config.Exporter, tlsConfig *tls.Config, lo
 		brokers: c.Kafka.Brokers, topic: cmp.Or(c.Kafka.Topic, defaultTopic), timeout: c.Timeout,
 		lock: make(chan struct{}, 1), encoder: newEncoder(c),
 	}
-	if !topicPattern.MatchString(k.topic) {
-		return nil, fmt.Errorf("kafka.topic: expected up to 249 letters, digits and ._-, found %q", k.topic)
+	if !topicPattern.MatchString(k.topic) || k.topic == "." || k.topic == ".." {
+		return nil, fmt.Errorf("kafka.topic: expected up to 249 letters, digits and ._-, except . and .., found %q", k.topic)
 	}
 	for _, broker := range k.brokers {
+		if strings.Contains(broker, "@") { // the error must not quote a password
+			return nil, errors.New("kafka.brokers: expected HOST:PORT, found an address with credentials: use kafka.sasl")
+		}
 		if _, port, _ := net.SplitHostPort(broker); !isValidPort(port) {
 			return nil, fmt.Errorf("kafka.brokers: expected addresses such as kafka.example.com:9092, found %q", broker)
 		}
 	}
 	k.options = []kgo.Opt{
-		kgo.SeedBrokers(k.brokers...), kgo.ClientID("tutti"), kgo.DialTLSConfig(tlsConfig), kgo.DisableClientMetrics(),
+		kgo.ClientID("tutti"), kgo.DialTLSConfig(tlsConfig), kgo.DisableClientMetrics(),
 		kgo.DefaultProduceTopic(k.topic), kgo.AllowAutoTopicCreation(), kgo.MetadataMinAge(time.Second),
 		kgo.ManualFlushing(), kgo.MaxBufferedRecords(maxFlushRecords),
 		kgo.ProducerBatchMaxBytes(int32(c.MaxEventSize) + recordOverheadBytes),
@@ -85,7 +90,7 @@ func openKafka(ctx context.Context, c config.Exporter, tlsConfig *tls.Config, lo
 	if err := k.connect(ctx); isMisconfiguration(err) {
 		return nil, fmt.Errorf("check the settings kafka.sasl and tls: %w", err)
 	} else if err != nil {
-		log.Warn("Kafka is unreachable. Events are kept until it is back.", "error", err)
+		log.Warn("Cannot connect to Kafka. Events are kept until a retry succeeds.", "error", err)
 	}
 	return k, nil
 }
@@ -110,16 +115,45 @@ func isMisconfiguration(err error) bool {
 		errors.Is(err, kerr.IllegalSaslState) || errors.As(err, new(*tls.CertificateVerificationError))
 }
 
-// connect creates a client and contacts a broker, because producing would hide connection errors behind a timeout.
-func (k *kafka) connect(ctx context.Context) (err error) {
-	if k.client, err = kgo.NewClient(k.options...); err == nil {
-		err = k.client.Ping(ctx)
+// connect contacts all brokers at once and keeps the client of the first that responds. A single client would try them
+// in order, so a silent broker would use up the time limit. Producing would hide connection errors behind a timeout.
+func (k *kafka) connect(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	clients, failures := make([]*kgo.Client, len(k.brokers)), make([]error, len(k.brokers))
+	var attempts sync.WaitGroup
+	for i, broker := range k.brokers {
+		attempts.Go(func() {
+			if clients[i], failures[i] = k.connectThrough(ctx, broker); failures[i] == nil {
+				cancel()
+			}
+		})
 	}
-	if err != nil {
-		k.disconnect()
-		return fmt.Errorf("connect to Kafka: %w", err)
+	attempts.Wait()
+	for _, client := range clients {
+		if k.client == nil {
+			k.client = client
+		} else if client != nil {
+			client.Close()
+		}
+	}
+	if k.client == nil {
+		return fmt.Errorf("connect to Kafka: %w", errors.Join(failures...))
 	}
 	return nil
+}
+
+// connectThrough returns a client that has discovered the cluster through one broker.
+func (k *kafka) connectThrough(ctx context.Context, broker string) (*kgo.Client, error) {
+	client, err := kgo.NewClient(append(slices.Clip(k.options), kgo.SeedBrokers(broker))...)
+	if err != nil {
+		return nil, err
+	}
+	if err := client.Ping(ctx); err != nil {
+		client.Close()
+		return nil, fmt.Errorf("broker %s: %w", broker, err)
+	}
+	return client, nil
 }
 
 func (k *kafka) target() string { return "kafka://" + strings.Join(k.brokers, ",") + "/" + k.topic }

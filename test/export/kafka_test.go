@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net"
 	"reflect"
 	"slices"
 	"strings"
@@ -22,7 +23,7 @@ import (
 
 func TestKafka(t *testing.T) {
 	b, binary := startBroker(t), buildServer(t)
-	t.Run("TLS and SASL", func(t *testing.T) { testSecurity(t, b, binary) })
+	t.Run("TLS and SASL with two brokers down", func(t *testing.T) { testSecurity(t, b, binary) })
 	t.Run("kills with a data directory", func(t *testing.T) { testKills(t, b, binary, "directory") })
 	t.Run("kills with PostgreSQL", func(t *testing.T) {
 		testKills(t, b, binary, "database", "--database", pgtest.URL(t), "--peer-listen", "127.0.0.1:0")
@@ -30,10 +31,14 @@ func TestKafka(t *testing.T) {
 }
 
 func testSecurity(t *testing.T, b *broker, binary string) {
+	silent, err := net.Listen("tcp", "127.0.0.1:0") // like a frozen broker
+	check(t, err)
+	defer silent.Close()
+	brokers := fmt.Sprintf("[%q, %q, %q]", silent.Addr(), b.secureAddress, "127.0.0.1:1")
 	exporter := func(mechanism, password, ca string) string {
-		return fmt.Sprintf(`%[1]s: {kafka: {brokers: %[2]q, topic: %[1]s, sasl: {mechanism: %[1]s, username: tutti, `+
+		return fmt.Sprintf(`%[1]s: {kafka: {brokers: %[2]s, topic: %[1]s, sasl: {mechanism: %[1]s, username: tutti, `+
 			`password: %[3]s}}, tls: {ca: %[4]q, certificate: %[5]q, key: %[5]q}, variables: "*"},`,
-			mechanism, b.secureAddress, password, ca, b.keyPair)
+			mechanism, brokers, password, ca, b.keyPair)
 	}
 	mechanisms, all := []string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"}, ""
 	for _, mechanism := range mechanisms {
