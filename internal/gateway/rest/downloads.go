@@ -161,7 +161,10 @@ func listDownload(query url.Values) (download, *Problem) {
 	}
 	i := slices.IndexFunc(contract.Operations[:], func(op contract.Operation) bool { return op.ID == id })
 	segments, parameters := strings.Split(contract.Operations[i].Path, "/"), url.Values{"like": query["like"]}
-	names := []string{"operation", "filter", "sort", "like", "truncateValues"} // an export always has full values
+	names := []string{"operation", "filter", "sort", "truncateValues"} // an export always has full values
+	if searchesWithLikeParameter.MatchString(id) {
+		names = append(names, likeParameter)
+	}
 	for n, segment := range segments {
 		if name := strings.Trim(segment, "{}"); name != segment {
 			names = append(names, name)

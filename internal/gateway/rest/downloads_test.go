@@ -156,6 +156,7 @@ func TestOnlySearchesCanBeDownloaded(t *testing.T) {
 		`/list?operation=searchJobs&filter={"colour":1}`:       "colour",
 		`/list?operation=searchJobs&filter={},"type":"a"}`:     "text after",
 		"/list?operation=searchUsers&variable=a":               "process instances",
+		"/list?operation=searchJobs&like=a":                    "like is unknown",
 		"/list?operation=searchJobs&state=FAILED":              "state is unknown",
 		"/event-log?process=p&format=csv&tenantId=a":           "tenantId is unknown",
 		"/event-log?process=p&process=q&format=csv":            "process must not be repeated",

@@ -3,6 +3,7 @@ package rest
 import (
 	"context"
 	"net/url"
+	"regexp"
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/gateway/contract"
@@ -11,6 +12,10 @@ import (
 // likeParameter is a query parameter with a $like pattern for the ID or name. It extends the searches whose filters
 // have neither $like nor $or.
 const likeParameter = "like"
+
+// searchesWithLikeParameter matches the IDs of the operations that call withLikeParameter.
+var searchesWithLikeParameter = regexp.MustCompile(
+	`^search(Tenants|DecisionDefinitions|(Users|Groups|GroupIds|Clients)For(Group|Role|Tenant))$`)
 
 // narrowedSearch is a search request with one more condition.
 type narrowedSearch struct {
