@@ -13,21 +13,22 @@ import (
 const (
 	codeSessionEnded  = "TU001"
 	codeReadOnly      = "25006"
+	codeLockTimeout   = "55P03"
 	codeUnknownSchema = "3F000"
 )
 
 // diagnoses completes the sentence "the database …" by SQLSTATE.
 var diagnoses = map[string]string{
-	codeReadOnly: "is read-only; connect to the primary, or make it writable",
-	"28000":      "rejects the login; check the user and pg_hba.conf",
-	"28P01":      "rejects the login; check the user and password",
-	"3D000":      "does not exist; create it with CREATE DATABASE",
-	"42501":      "denies a permission; make Tutti's user the owner of the database",
-	"53100":      "is full; free or add disk space",
-	"53300":      "has no free connection; raise max_connections or use a pooler",
-	"55P03":      "is locked by another transaction; try again when it has ended",
-	"57P01":      "has closed the connection",
-	"57P03":      "is starting or stopping",
+	codeReadOnly:    "is read-only; connect to the primary, or make it writable",
+	"28000":         "rejects the login; check the user and pg_hba.conf",
+	"28P01":         "rejects the login; check the user and password",
+	"3D000":         "does not exist; create it with CREATE DATABASE",
+	"42501":         "denies a permission; make Tutti's user the owner of the database",
+	"53100":         "is full; free or add disk space",
+	"53300":         "has no free connection; raise max_connections or use a pooler",
+	codeLockTimeout: "is locked by another transaction; try again when it has ended",
+	"57P01":         "has closed the connection",
+	"57P03":         "is starting or stopping",
 }
 
 func diagnose(err error) string {

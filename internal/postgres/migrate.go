@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/tutti-io/tutti/internal/postgres/readmodel"
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // SchemaVersion must be incremented with every change of MigrationScript. A change must keep the nodes of the previous
@@ -27,15 +29,30 @@ const featureLevel = 2
 var schema string
 
 // lockCluster serializes migrations, joins and changes of the whole cluster. The number is "tutti" in ASCII.
-const lockCluster = "SET LOCAL lock_timeout = '10s';\nSELECT pg_advisory_xact_lock(500186772585);"
+const lockCluster = normalLockTimeout + "\nSELECT pg_advisory_xact_lock(500186772585);"
+
+const normalLockTimeout = "SET LOCAL lock_timeout = '10s';"
+
+// upgradeLockTimeout limits how long running nodes queue behind an upgrade that waits for a table. It is shorter than
+// the default deadlock_timeout, so that the upgrade fails in a deadlock, and not a node's transaction.
+const upgradeLockTimeout = "SELECT set_config('lock_timeout', '500ms', TRUE) " +
+	"WHERE to_regclass('tutti.schema_version') IS NOT NULL;"
+
+// Migrate repeats an upgrade that timed out waiting for a lock.
+const (
+	migrationAttempts   = 10
+	migrationRetryDelay = 2 * time.Second
+)
 
 const oldSchemaAdvice = "run tutti backup with the version of Tutti that wrote it, " +
 	"and restore the backup into a new database"
 
-// refuseOldSchema checks oldestSchemaVersion in the printed script.
-const refuseOldSchema = `DO $$ BEGIN IF to_regclass('tutti.schema_version') IS NOT NULL THEN
+// refuseOtherSchema keeps the printed script from changing a schema that is too old, or newer than the script.
+const refuseOtherSchema = `DO $$ BEGIN IF to_regclass('tutti.schema_version') IS NOT NULL THEN
   IF (SELECT max(version) FROM tutti.schema_version) < %d THEN
     RAISE 'the schema cannot be upgraded: %s';
+  ELSIF (SELECT max(version) FROM tutti.schema_version) > %d THEN
+    RAISE 'the schema is newer than this script: print the script with the newest version of Tutti that you run';
   END IF;
 END IF; END $$;`
 
@@ -47,16 +64,16 @@ func MigrationScript() string {
 		names, builds = append(names, i.Name), append(builds, i.CreateConcurrently()+";")
 	}
 	return strings.Join([]string{
-		"BEGIN;", fmt.Sprintf(refuseOldSchema, oldestSchemaVersion, oldSchemaAdvice), refuseDuringBuild, schemaChanges(),
-		fmt.Sprintf(dropInvalidIndexes, strings.Join(names, ",\n    ")), "COMMIT;",
+		"BEGIN;", lockCluster, fmt.Sprintf(refuseOtherSchema, oldestSchemaVersion, oldSchemaAdvice, SchemaVersion),
+		refuseDuringBuild, schemaChanges(), fmt.Sprintf(dropInvalidIndexes, strings.Join(names, ",\n    ")), "COMMIT;",
 		"-- These statements do not block writes, and cannot run in a transaction.\n" + strings.Join(builds, "\n"),
 	}, "\n\n")
 }
 
-// schemaChanges returns the statements of a migration that must run in one transaction.
+// schemaChanges returns the statements of a migration that must run in one transaction that holds lockCluster.
 func schemaChanges() string {
 	return strings.Join([]string{
-		lockCluster,
+		upgradeLockTimeout,
 		"CREATE SCHEMA IF NOT EXISTS tutti;",
 		strings.Join(readmodel.Schema(), ";\n") + ";",
 		schema,
@@ -69,10 +86,17 @@ func schemaChanges() string {
 // Migrate creates or upgrades the schema and returns its previous version, which is 0 for an empty database. It
 // waits until all indexes are valid.
 func (db *DB) Migrate(ctx context.Context) (previous int, err error) {
-	err = db.withClusterLock(ctx, func(tx pgx.Tx) error {
-		previous, err = ensureSchema(ctx, tx, true)
-		return err
-	})
+	for attempt := 1; ; attempt++ {
+		err = db.withClusterLock(ctx, func(tx pgx.Tx) error {
+			previous, err = ensureSchema(ctx, tx, true)
+			return err
+		})
+		if codeOf(err) != codeLockTimeout || attempt == migrationAttempts {
+			break
+		}
+		db.opts.Logger.Warn("Another transaction, such as a backup, holds a lock that the migration needs. Retrying.")
+		service.Sleep(ctx, migrationRetryDelay) // the next attempt fails once ctx is done
+	}
 	if err == nil {
 		err = db.buildIndexes(ctx)
 	}
@@ -110,7 +134,7 @@ func ensureSchema(ctx context.Context, tx pgx.Tx, mayMigrate bool) (version int,
 	case version > 0 && version < oldestSchemaVersion:
 		err = fmt.Errorf("its schema has version %d, which cannot be upgraded: %s", version, oldSchemaAdvice)
 	case mayMigrate:
-		_, err = tx.Exec(ctx, schemaChanges())
+		_, err = tx.Exec(ctx, schemaChanges()+normalLockTimeout)
 	default:
 		err = fmt.Errorf("expected schema version %d, found %d: run tutti database migrate", SchemaVersion, version)
 	}

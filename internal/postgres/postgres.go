@@ -77,7 +77,10 @@ func parseURL(url string) (*pgxpool.Config, error) {
 	scheme, rest, _ := strings.Cut(url, "://")
 	end := strings.IndexAny(rest, "/?#@")
 	// With an unescaped separator in the password, a part of it would be taken for the host or database and logged.
-	if err != nil || scheme != "postgres" && scheme != "postgresql" || end >= 0 && strings.Contains(rest[end+1:], "@") {
+	// So would a password parameter that does not follow a question mark.
+	beforeParameters, _, _ := strings.Cut(rest[strings.LastIndex(rest, "@")+1:], "?")
+	exposesPassword := end >= 0 && strings.Contains(rest[end+1:], "@") || strings.Contains(beforeParameters, "password=")
+	if err != nil || scheme != "postgres" && scheme != "postgresql" || exposesPassword {
 		return nil, errors.New("invalid database URL: expected postgres://USER:PASSWORD@HOST:PORT/DATABASE with " +
 			"special characters percent-encoded, valid parameters and readable certificate files")
 	}

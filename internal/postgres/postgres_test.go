@@ -14,6 +14,7 @@ func TestErrorsDoNotContainThePassword(t *testing.T) {
 		"postgres://tutti:x@hunter2@127.0.0.1:1/tutti",
 		"postgres://tutti:hunter2%zz@127.0.0.1:1/tutti",
 		"postgres://tutti@127.0.0.1:1/tutti?password=hunter2&sslmode=maybe",
+		"postgres://tutti@127.0.0.1:1/tutti&password=hunter2",
 		"mysql://tutti:hunter2@127.0.0.1:1/tutti",
 	} {
 		db, err := Open(Options{URL: url})

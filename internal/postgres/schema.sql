@@ -37,7 +37,6 @@ CREATE TABLE IF NOT EXISTS tutti.log (
     data      bytea NOT NULL,
     PRIMARY KEY (partition, first)
 ) WITH (toast_tuple_target = 8160, autovacuum_vacuum_scale_factor = 0.1, vacuum_truncate = FALSE);
-ALTER TABLE tutti.log ALTER data SET STORAGE EXTERNAL;
 
 CREATE TABLE IF NOT EXISTS tutti.snapshot (
     partition integer NOT NULL,
@@ -53,7 +52,13 @@ CREATE TABLE IF NOT EXISTS tutti.blob (
     data bytea NOT NULL,
     PRIMARY KEY (id, n)
 );
-ALTER TABLE tutti.blob ALTER data SET STORAGE EXTERNAL;
+
+-- The data is already compressed. The condition keeps an upgrade from locking the tables.
+DO $$ DECLARE target regclass; BEGIN
+    FOR target IN SELECT attrelid FROM pg_attribute
+        WHERE attrelid IN ('tutti.log'::regclass, 'tutti.blob'::regclass) AND attname = 'data' AND attstorage <> 'e'
+    LOOP EXECUTE format('ALTER TABLE %s ALTER data SET STORAGE EXTERNAL', target); END LOOP;
+END $$;
 
 -- Blobs that no snapshot or document names: running or abandoned uploads, and deleted content that may still be read.
 CREATE TABLE IF NOT EXISTS tutti.unused_blob (

@@ -6,8 +6,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Index is a secondary index in the schema tutti. Statements must be correct without it, and a changed index needs a
-// new name.
+// Index is a secondary index in the schema tutti. Queries must return the same results without it, and a changed
+// index needs a new name.
 type Index struct {
 	Name, Table string
 	Definition  string // follows the table name in CREATE INDEX
@@ -27,8 +27,7 @@ func (i Index) create(kind string) string {
 
 // CreateIfTableIsEmpty returns the statement that creates the index only on an empty table, where that is instant.
 func (i Index) CreateIfTableIsEmpty() string {
-	return fmt.Sprintf("DO $$ BEGIN IF pg_relation_size('tutti.%s') = 0 THEN\n  %s;\nEND IF; END $$",
-		i.Table, i.create("INDEX"))
+	return onlyIf(fmt.Sprintf("%s AND pg_relation_size('tutti.%s') = 0", isMissing(i.Name), i.Table), i.create("INDEX"))
 }
 
 // CreateConcurrently returns the statement that builds the index without blocking writers. It cannot run in a

@@ -90,8 +90,8 @@ func reportingSchema() []string {
 				from += fmt.Sprintf("\n  LEFT JOIN tutti.text text_%s ON text_%[1]s.id = t.%[1]s", name)
 			}
 		}
-		statements = append(statements, fmt.Sprintf("CREATE OR REPLACE VIEW tutti_reporting.%s AS SELECT\n  %s\n"+
-			"FROM tutti.%s", v.name, strings.Join(v.columns, ",\n  "), from))
+		statements = append(statements, createView("tutti_reporting."+v.name,
+			fmt.Sprintf("SELECT\n  %s\nFROM tutti.%s", strings.Join(v.columns, ",\n  "), from)))
 	}
 	return statements
 }

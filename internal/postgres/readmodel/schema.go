@@ -12,8 +12,9 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// Schema returns the statements that create the read model or add what it lacks. They can be run repeatedly.
-// They add no secondary indexes to tables with rows, because that would block the writers.
+// Schema returns the statements that create the read model or add what it lacks. They can be run repeatedly,
+// and lock only what they change. They add no secondary indexes to tables with rows, because that would block the
+// writers.
 func Schema() []string {
 	statements := []string{createSchema("tutti")}
 	for _, t := range projection.Tables() {
@@ -22,13 +23,13 @@ func Schema() []string {
 			statements = append(statements, i.CreateIfTableIsEmpty())
 		}
 	}
-	return slices.Concat(statements, cursorSchema, dictionarySchema, []string{createValueView, createObjectEntries},
+	return slices.Concat(statements, cursorSchema, dictionarySchema, []string{createValueView(), createObjectEntries},
 		reportingSchema(), []string{createJobTypeStatistics, projection.MarkMissingRollups("tutti.")})
 }
 
 // createSchema is CREATE SCHEMA IF NOT EXISTS, but needs no privilege on the database if the schema exists.
 func createSchema(name string) string {
-	return fmt.Sprintf("DO $$ BEGIN IF to_regnamespace('%s') IS NULL THEN CREATE SCHEMA %[1]s; END IF; END $$", name)
+	return onlyIf("to_regnamespace('"+name+"') IS NULL", "CREATE SCHEMA "+name)
 }
 
 // Purge deletes all rows, the dictionary and the cursors. It waits for the current transactions of all stores, which
@@ -80,13 +81,14 @@ func createTable(t *projection.TableSchema) []string {
 	}
 	var rest []string
 	if slices.ContainsFunc(t.Columns[:t.KeyLength], isText) {
-		rest = append(rest, fmt.Sprintf("CREATE UNIQUE INDEX IF NOT EXISTS %s_key ON %s (%s)", t.Name, name, uniqueKey(t)))
-		added = append(added, "\n  REPLICA IDENTITY FULL") // or a publication of all tables would make deletions fail
+		rest = append(rest, onlyIf(isMissing(t.Name+"_key"),
+			fmt.Sprintf("CREATE UNIQUE INDEX %s_key ON %s (%s)", t.Name, name, uniqueKey(t)),
+			"ALTER TABLE "+name+" REPLICA IDENTITY FULL")) // or a publication of all tables would make deletions fail
 	} else {
 		key = append(key, "PRIMARY KEY ("+uniqueKey(t)+")")
 	}
 	if added != nil {
-		rest = append(rest, "ALTER TABLE "+name+strings.Join(added, ","))
+		rest = append(rest, onlyIf(lacksColumns(t.Name, t.ColumnNames()), "ALTER TABLE "+name+strings.Join(added, ",")))
 	}
 	create := fmt.Sprintf("CREATE TABLE IF NOT EXISTS %s (%s)\n  WITH (%s)", name, strings.Join(key, ", "), storage)
 	return append([]string{create}, rest...)
@@ -140,19 +142,26 @@ func indexes(t *projection.TableSchema) (all []Index) {
 }
 
 // createJobTypeStatistics is needed because the planner ignores the statistics of expressions in partial indexes.
-var createJobTypeStatistics = translate("CREATE STATISTICS IF NOT EXISTS tutti.job_type ON (" +
-	sqlite.IndexedText("job_type") + ") FROM tutti.job")
+var createJobTypeStatistics = onlyIf(
+	"NOT EXISTS (SELECT FROM pg_statistic_ext WHERE stxrelid = 'tutti.job'::regclass AND stxname = 'job_type')",
+	translate("CREATE STATISTICS tutti.job_type ON ("+sqlite.IndexedText("job_type")+") FROM tutti.job"))
 
 // The view variable_by_value reads variables through their value index; see projection.Variables. It lists the buckets,
 // because PostgreSQL before version 18 has no skip scan, and adds the variables whose names do not fit into the index.
 const (
-	valueIndex      = "variable_value"
-	hasShortName    = "coalesce(octet_length(name), 0) <= 2000"
-	createValueView = `CREATE OR REPLACE VIEW tutti.variable_by_value AS
-  SELECT * FROM tutti.variable WHERE ` + hasShortName + ` AND bucket = ANY (ARRAY(
-    SELECT generate_series(min(bucket), max(bucket)) FROM tutti.variable))
-  UNION ALL SELECT * FROM tutti.variable WHERE NOT ` + hasShortName
+	valueIndex   = "variable_value"
+	hasShortName = "coalesce(octet_length(name), 0) <= 2000"
 )
+
+// createValueView lists the table's columns in a comment, so that a new column changes the view's checksum.
+func createValueView() string {
+	tables := projection.Tables()
+	variables := tables[slices.IndexFunc(tables, func(t *projection.TableSchema) bool { return t.Name == "variable" })]
+	return createView("tutti.variable_by_value", "-- "+strings.Join(variables.ColumnNames(), ", ")+`
+  SELECT * FROM tutti.variable WHERE `+hasShortName+` AND bucket = ANY (ARRAY(
+    SELECT generate_series(min(bucket), max(bucket)) FROM tutti.variable))
+  UNION ALL SELECT * FROM tutti.variable WHERE NOT `+hasShortName)
+}
 
 // createObjectEntries implements sqlite.ObjectTable. The replacements apply escapeText to JSON escape sequences.
 const createObjectEntries = `CREATE OR REPLACE FUNCTION tutti.object_entries(object text)
@@ -167,7 +176,7 @@ $$`
 var cursorSchema = []string{
 	`CREATE TABLE IF NOT EXISTS tutti.cursor (consumer text, partition int, position bigint NOT NULL,
   PRIMARY KEY (consumer, partition)) WITH (` + frequentlyUpdated + ")",
-	"CREATE OR REPLACE VIEW tutti.position AS SELECT partition, position FROM tutti.cursor WHERE consumer = 'readmodel'",
+	createView("tutti.position", "SELECT partition, position FROM tutti.cursor WHERE consumer = 'readmodel'"),
 	`CREATE OR REPLACE FUNCTION tutti.move_read_model_cursors(partitions bigint[], expected bigint[], targets bigint[])
 RETURNS void LANGUAGE plpgsql AS $$
 BEGIN

@@ -1,0 +1,54 @@
+//go:build integration
+
+package postgres
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/postgres/pgtest"
+)
+
+// lockAllTables takes the locks of a writer on all tables and views. They conflict with every change of the schema.
+const lockAllTables = `BEGIN; DO $$ DECLARE target regclass; BEGIN
+	FOR target IN SELECT oid FROM pg_class
+		WHERE relnamespace::regnamespace::text IN ('tutti', 'tutti_reporting') AND relkind IN ('r', 'v')
+	LOOP EXECUTE format('LOCK %s IN ROW EXCLUSIVE MODE', target); END LOOP; END $$`
+
+func TestUpgradeLocksNoUnchangedTable(t *testing.T) {
+	url := pgtest.URL(t)
+	pgtest.RunScript(t, url, MigrationScript())
+	pgtest.Connect(t, url).Exec("DELETE FROM tutti.schema_version")
+	pgtest.Connect(t, url).Exec(lockAllTables)
+	if err := migrate(t, url); err != nil {
+		t.Error(err)
+	}
+	pgtest.RunScript(t, url, MigrationScript())
+}
+
+func TestUpgradeStopsWaitingForABackupAndRetries(t *testing.T) {
+	url := pgtest.URL(t)
+	pgtest.RunScript(t, url, MigrationScript())
+	sql, backup := pgtest.Connect(t, url), pgtest.Connect(t, url)
+	sql.Exec("DELETE FROM tutti.schema_version; ALTER TABLE tutti.user_task DROP priority CASCADE")
+	backup.Exec("BEGIN; LOCK tutti.user_task IN ACCESS SHARE MODE")
+	migrated := make(chan error, 1)
+	go func() { migrated <- migrate(t, url) }()
+	sql.Await(pgtest.IsWaiting, "relation")
+	sql.Exec("SET lock_timeout = '8s'; TABLE tutti.user_task") // queues behind the upgrade
+	backup.Exec("COMMIT")
+	if err := <-migrated; err != nil {
+		t.Fatal(err)
+	}
+	sql.Exec("SELECT priority FROM tutti_reporting.user_tasks")
+}
+
+func TestPrintedScriptRefusesANewerSchema(t *testing.T) {
+	url := pgtest.URL(t)
+	node := joinTestNode(t, url)
+	pgtest.Connect(t, url).Exec("INSERT INTO tutti.schema_version VALUES ($1)", SchemaVersion+1)
+	_, err := node.db.general.Exec(t.Context(), MigrationScript())
+	if err == nil || !strings.Contains(err.Error(), "newer than this script") {
+		t.Errorf("the printed script returned %v", err)
+	}
+}
