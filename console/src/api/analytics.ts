@@ -61,7 +61,10 @@ export interface Report {
     drivers: { name: string; value: string }[]
   }[]
   values: { name: string; value: string; completed: Durations; matches: number[] }[] // matches is by outcome
-  elements: Record<string, { executions: number; repeats: number; completed: Durations } | undefined>
+  elements: Record<
+    string,
+    { executions: number; repeats: number; terminated: number; durations: Durations } | undefined
+  >
   flows: Record<string, number>
   tasks: Record<string, TaskTimes | undefined>
   groups: Record<string, TaskTimes | undefined>

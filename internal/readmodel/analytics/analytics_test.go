@@ -49,7 +49,7 @@ func TestLoopsAreReworkAndNeitherOrderNorIterationsSplitVariants(t *testing.T) {
 	}
 	r, err := analyze(encodeRollup(3, func(b *Builder, key int64) { b.SetExecutions(key, runs[key-1]) }), Range{})
 	expectJSON(t, `[null,2,["x","y","z"],{"x":5,"y":2,"z":2},2,`+
-		`{"executions":5,"repeats":1,"completed":{"count":5,"p50":5,"p90":5,"total":25}}]`,
+		`{"executions":5,"repeats":1,"terminated":0,"durations":{"count":5,"p50":5,"p90":5,"total":25}}]`,
 		err, r.VariantCount, r.Variants[0].Flows, r.Flows, r.Elements["a"].Repeats, r.Elements["m"])
 }
 
@@ -57,6 +57,15 @@ func TestDurationRangeKeepsVolumeAndHistogram(t *testing.T) {
 	r, err := analyze(encodeRollup(4, func(*Builder, int64) {}), Range{2000, 4000})
 	expectJSON(t, `[null,4,{"count":2,"p50":2000,"p90":3000,"total":5000},[{"from":1000,"to":2000,"count":1},`+
 		`{"from":2000,"to":4000,"count":2},{"from":4000,"to":8000,"count":1}]]`, err, r.Started, &r.Completed, &r.Histogram)
+}
+
+func TestElementTimesIncludeTerminatedExecutions(t *testing.T) {
+	millis := []int64{1000, 8000, 8000, 0}
+	r, err := analyze(encodeRollup(4, func(b *Builder, key int64) {
+		b.SetExecutions(key, []Execution{{ElementID: "approve", Duration: millis[key-1], IsTerminated: key > 1}})
+	}), Range{})
+	expectJSON(t, `[null,{"executions":4,"repeats":0,"terminated":3,`+
+		`"durations":{"count":4,"p50":1000,"p90":8000,"total":17000}}]`, err, r.Elements["approve"])
 }
 
 func TestDriversNeedThirtyInstancesAndAtMostFiftyValues(t *testing.T) {

@@ -126,7 +126,7 @@ func (a *Analyzer) Add(r *Rollup, matches func(*Instance) bool) error {
 			a.addCompleted(i.Duration(), path, interval)
 		}
 		a.addFacts(i, path, r.labels, facts)
-		return path.add(i.durations)
+		return path.add(i.durations, a.options.OmitTerminatedDurations)
 	})
 }
 
@@ -145,15 +145,19 @@ func (a *Analyzer) addCompleted(duration int64, path *pathTotal, interval *Inter
 	}
 }
 
-func (p *pathTotal) add(durations []int64) error {
+func (p *pathTotal) add(durations []int64, omitTerminated bool) error {
 	p.instances++
 	for n, element := range p.elements {
-		count := p.steps[n].completed
+		count := p.steps[n].executions
 		if uint64(count) > uint64(len(durations)) {
 			return errCorrupt
 		}
 		for _, d := range durations[:count] {
-			element.Completed.Add(d)
+			if d >= 0 {
+				element.Durations.Add(d)
+			} else if element.Terminated++; !omitTerminated {
+				element.Durations.Add(^d)
+			}
 		}
 		durations = durations[count:]
 	}

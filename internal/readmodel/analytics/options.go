@@ -23,6 +23,8 @@ type Options struct {
 	ShowTasks     bool                 `json:"-"`
 	ShowAssignees bool                 `json:"-"`
 	ShowDecision  func(id string) bool `json:"-"`
+
+	OmitTerminatedDurations bool `json:"-"` // restricts Element.Durations to the executions that completed
 }
 
 // Validate returns the JSON name of the first invalid field, and the reason.

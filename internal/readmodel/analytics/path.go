@@ -15,7 +15,8 @@ type Execution struct {
 	ElementID, Type string
 	Flows           string // the space-separated IDs of the sequence flows taken
 	Scope           int64  // 0 at the top level
-	Duration        int64  // Unknown unless it completed
+	Duration        int64  // milliseconds until it completed or was terminated
+	IsTerminated    bool
 }
 
 const multiInstanceBody = "MULTI_INSTANCE_BODY"
@@ -29,10 +30,10 @@ type Path struct {
 
 // step counts the executions of an element. A multi-instance activity counts once per iteration.
 type step struct {
-	elementID             string
-	executions, completed int64
-	repeats               int64 // the executions after the first in the same scope, not counting iterations
-	isEnd                 bool  // an end event at the top level
+	elementID  string
+	executions int64
+	repeats    int64 // the executions after the first in the same scope, not counting iterations
+	isEnd      bool  // an end event at the top level
 }
 
 type flowCount struct {
@@ -45,7 +46,6 @@ func (p *Path) Fields(c *codec.Codec) {
 	codec.Slice(c, &p.steps, func(c *codec.Codec, s *step) {
 		c.String(&s.elementID)
 		c.Int64(&s.executions)
-		c.Int64(&s.completed)
 		c.Int64(&s.repeats)
 		c.Bool(&s.isEnd)
 	})
@@ -56,7 +56,7 @@ func (p *Path) Fields(c *codec.Codec) {
 	c.Bool(&p.hasUserTask)
 }
 
-// set replaces the path with that of the executions, which it sorts. It returns the durations of the completed ones.
+// set replaces the path with that of the executions, which it sorts. It returns their Instance.durations.
 func (p *Path) set(executions []Execution) []int64 {
 	slices.SortFunc(executions, func(a, b Execution) int {
 		return cmp.Or(strings.Compare(a.ElementID, b.ElementID), cmp.Compare(a.Scope, b.Scope))
@@ -78,11 +78,11 @@ func (p *Path) set(executions []Execution) []int64 {
 			continue
 		}
 		p.hasUserTask = p.hasUserTask || e.Type == "USER_TASK"
-		s := &p.steps[len(p.steps)-1]
-		if s.executions++; e.Duration != Unknown {
-			s.completed++
-			durations = append(durations, e.Duration)
+		p.steps[len(p.steps)-1].executions++
+		if e.IsTerminated {
+			e.Duration = ^e.Duration
 		}
+		durations = append(durations, e.Duration)
 	}
 	return durations
 }

@@ -50,7 +50,8 @@ type Interval struct {
 type Element struct {
 	Executions int64     `json:"executions"`
 	Repeats    int64     `json:"repeats"`
-	Completed  Durations `json:"completed"`
+	Terminated int64     `json:"terminated"` // the executions that were interrupted or canceled
+	Durations  Durations `json:"durations"`
 }
 
 // Variant summarizes the instances that took the same set of sequence flows.

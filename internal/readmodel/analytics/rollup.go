@@ -48,8 +48,10 @@ type Instance struct {
 	IsCanceled              bool
 	Facts                   []Fact
 
-	path      int     // an index into the rollup's paths
-	durations []int64 // of the completed element instances, in the order of the path's steps
+	path int // an index into the rollup's paths
+	// durations has one value per execution, in the order of the path's steps. The value of a terminated execution is
+	// the bitwise complement of its duration, and so is negative.
+	durations []int64
 }
 
 // Duration returns the time from start to end. It is 0 if the clock was set back in between.

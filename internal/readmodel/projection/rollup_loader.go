@@ -66,7 +66,7 @@ func (l summaryLoader) elementID(number int64) string {
 
 func (l summaryLoader) loadExecutions() error {
 	var executions []analytics.Execution
-	var current, key, element, kind, flows, scope, duration int64
+	var current, key, element, kind, flows, scope, state, duration int64
 	flush := func() {
 		if len(executions) > 0 {
 			l.builder.SetExecutions(current, executions)
@@ -74,14 +74,14 @@ func (l summaryLoader) loadExecutions() error {
 		current, executions = key, executions[:0]
 	}
 	query := fmt.Sprintf(`SELECT process_instance, ifnull(element,0), ifnull(type,0), ifnull(flows,0), ifnull(scope,0),
-		CASE WHEN state <> %d THEN %d WHEN ended_at > started_at THEN ended_at - started_at ELSE 0 END%s
-		ORDER BY process_instance`, TextCompleted, analytics.Unknown, l.rowsClause("element_instance"))
-	err := l.eachRow(query, []any{&key, &element, &kind, &flows, &scope, &duration}, func() error {
+		ifnull(state,0), CASE WHEN ended_at > started_at THEN ended_at - started_at ELSE 0 END%s
+		ORDER BY process_instance`, l.rowsClause("element_instance"))
+	err := l.eachRow(query, []any{&key, &element, &kind, &flows, &scope, &state, &duration}, func() error {
 		if key != current {
 			flush()
 		}
 		executions = append(executions, analytics.Execution{ElementID: l.elementID(element), Type: l.dict.Text(kind),
-			Flows: l.dict.Text(flows), Scope: scope, Duration: duration})
+			Flows: l.dict.Text(flows), Scope: scope, Duration: duration, IsTerminated: state != TextCompleted})
 		return nil
 	})
 	flush()

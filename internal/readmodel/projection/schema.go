@@ -13,7 +13,10 @@ import (
 
 // Format is the current schema version. Version 0 is an empty database. New columns and indexes are added
 // automatically, so raise it only for other changes, or to make older programs refuse the file.
-const Format = 8
+const Format = 9
+
+// rollupFormat is the schema version that last changed the encoding of analytics rollups.
+const rollupFormat = 9
 
 // oldestFormat is the oldest schema version that can be upgraded. Earlier versions were only written together with
 // journal formats that are no longer supported.
@@ -166,7 +169,7 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	if s.Columns["block"] == nil {
 		statements = append(statements, rebuildBlocks)
 	}
-	if s.Columns[rollupTable.Name] == nil {
+	if version < rollupFormat || s.Columns[rollupTable.Name] == nil {
 		statements = append(statements, resetRollups)
 	}
 	for name, ddl := range s.Indexes { // indexes that no entity declares

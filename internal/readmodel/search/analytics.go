@@ -251,7 +251,7 @@ func (st Statistics) selectsLargeProcess(q Query) (isLarge bool) {
 
 // estimateElementDurations is like ElementDurations, but uses rollups. The medians are within 1 %.
 func (st Statistics) estimateElementDurations(ctx context.Context, q Query) (durations []ElementDuration, err error) {
-	o := analytics.Options{Bounds: []int64{0, math.MaxInt64}}
+	o := analytics.Options{Bounds: []int64{0, math.MaxInt64}, OmitTerminatedDurations: true}
 	analyzer := analytics.NewAnalyzer(o)
 	err = st.scanInstances(ctx, q, func(s instanceScan) error {
 		if err := s.eachRollup(o.Period(), analyzer.Add); err != nil {
@@ -264,13 +264,13 @@ func (st Statistics) estimateElementDurations(ctx context.Context, q Query) (dur
 		var millis int64
 		return s.rows(query.sql, query.args, func(scan func(...any) error) error {
 			err := scan(&id, &millis)
-			analyzer.Element(id).Completed.Add(max(0, millis))
+			analyzer.Element(id).Durations.Add(max(0, millis))
 			return err
 		})
 	})
 	elements := analyzer.Report().Elements
 	for _, id := range slices.Sorted(maps.Keys(elements)) {
-		if d := &elements[id].Completed; d.Count > 0 {
+		if d := &elements[id].Durations; d.Count > 0 {
 			durations = append(durations, ElementDuration{id, d.Count, float64(d.Percentile(50))})
 		}
 	}

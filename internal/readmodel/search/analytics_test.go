@@ -94,7 +94,8 @@ func TestAnalytics(t *testing.T) {
 	t.Run("percentiles", func(t *testing.T) {
 		completed := durationsOf(isCompleted)
 		expectPercentiles(t, &r.Completed, completed, 1)
-		expectPercentiles(t, &r.Elements["review"].Completed, completed, 1)
+		expectPercentiles(t, &r.Elements["review"].Durations,
+			durationsOf(func(c claim) bool { return c.State != "ACTIVE" }), 1)
 		expectPercentiles(t, &r.Tasks["review"].Unassigned, completed, 0.25)
 		expectPercentiles(t, &r.Assignees["ada"].Assigned, completed, 0.75)
 		expectPercentiles(t, &r.Groups["south"].Assigned,

@@ -11,9 +11,9 @@ import { Panel, useChoice } from './panel'
 const ran = (element: string) => ({ element })
 
 const elementMetrics: Metric<string>[] = [
-  { name: 'Total time', unit: 'duration', value: (r, id) => r.elements[id]?.completed.total, subset: ran },
-  { name: 'Median', unit: 'duration', value: (r, id) => r.elements[id]?.completed.p50, subset: ran },
-  { name: 'p90', unit: 'duration', value: (r, id) => r.elements[id]?.completed.p90, subset: ran },
+  { name: 'Total time', unit: 'duration', value: (r, id) => r.elements[id]?.durations.total, subset: ran },
+  { name: 'Median', unit: 'duration', value: (r, id) => r.elements[id]?.durations.p50, subset: ran },
+  { name: 'p90', unit: 'duration', value: (r, id) => r.elements[id]?.durations.p90, subset: ran },
   { name: 'Count', unit: 'count', value: (r, id) => r.elements[id]?.executions ?? 0, subset: ran },
   {
     name: 'Rework',
@@ -37,8 +37,10 @@ export const branchesOf = (model?: Model) =>
       model.flows.some((other) => other !== flow && other.from === flow.from),
   ) ?? []
 
-const branchShare = (r: Report, flow: SequenceFlow) =>
-  ratio(r.flows[flow.id] ?? 0, r.elements[flow.from]?.completed.count)
+function branchShare(r: Report, flow: SequenceFlow) {
+  const gateway = r.elements[flow.from]
+  return ratio(r.flows[flow.id] ?? 0, gateway && gateway.executions - gateway.terminated)
+}
 
 // heatmap colors the elements by a metric and labels the branches with their shares.
 function heatmap(report: Report, model: Model, metric: Metric<string>) {
