@@ -58,7 +58,7 @@ func (c *Cluster) Execute(
 	if err := c.DatabaseErr(); err != nil {
 		return nil, unavailable(err)
 	}
-	switch route := commands.TraitsOf(cmd).Route; route.To {
+	switch route := commands.RouteOf(cmd); route.To {
 	case commands.AnyPartition:
 		return c.creations.nextPartition(c).Do(ctx, caller, cmd)
 	case commands.ByKey:

@@ -47,13 +47,20 @@ const (
 
 // TraitsOf returns the traits of a command. It panics if the command is not in the table.
 func TraitsOf(cmd engine.Command) Traits {
+	traits := traitsWithoutSize(cmd)
+	traits.Size = sizeOf(cmd)
+	return traits
+}
+
+// RouteOf returns the route of a command. It is cheaper than TraitsOf.
+func RouteOf(cmd engine.Command) Route { return traitsWithoutSize(cmd).Route }
+
+func traitsWithoutSize(cmd engine.Command) Traits {
 	row, ok := table[reflect.TypeOf(cmd)]
 	if !ok {
 		panic(fmt.Sprintf("%T is missing from the command table", cmd))
 	}
-	traits := row.traits(cmd)
-	traits.Size = sizeOf(cmd)
-	return traits
+	return row.traits(cmd)
 }
 
 // subjectsOf returns the resources on which the caller of cmd needs permission.

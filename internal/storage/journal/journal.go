@@ -76,10 +76,11 @@ func Open(o Options) (*Journal, error) {
 	}
 	cache, bufferBytes := o.memory()
 	j := &Journal{dir: dir, disk: fsys, onDisk: o.Dir != "", cache: cache, isCache: o.SharedCache != nil}
+	// Most keys are deleted soon after they are written, so compacting eight flushes at once takes less CPU than four.
 	opts := &pebble.Options{
 		FS: fsys, Cache: cache, FormatMajorVersion: pebbleFormat,
 		MemTableSize: bufferBytes, MemTableStopWritesThreshold: writeBuffers,
-		L0CompactionThreshold: 4, L0StopWritesThreshold: 48, DisableWAL: j.isCache,
+		L0CompactionThreshold: 8, L0StopWritesThreshold: 48, DisableWAL: j.isCache,
 		Logger: pebbleLog{o.Logger, func() { disk.ExitIfMissing(fsys, dir, o.Logger) }},
 		// Without this listener Pebble exits on corruption. With it, the read returns an error.
 		EventListener: &pebble.EventListener{
