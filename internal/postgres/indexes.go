@@ -120,7 +120,7 @@ func (db *DB) tryWithIndexLock(ctx context.Context, build func(context.Context) 
 	return gotLock, err
 }
 
-// createMissingIndexes uses a connection outside the pools, which are small and already supply that of the lock.
+// createMissingIndexes opens its own connection, because the pools are small and the lock already uses one.
 func (db *DB) createMissingIndexes(ctx context.Context) error {
 	missing, err := db.missingIndexes(ctx)
 	if err != nil {
