@@ -13,6 +13,7 @@ import (
 const (
 	codeSessionEnded  = "TU001"
 	codeReadOnly      = "25006"
+	codeDeadlock      = "40P01"
 	codeLockTimeout   = "55P03"
 	codeUnknownSchema = "3F000"
 )
@@ -49,4 +50,9 @@ func codeOf(err error) string {
 		return failure.Code
 	}
 	return ""
+}
+
+// isLockConflict reports whether a transaction failed because another one held a lock.
+func isLockConflict(err error) bool {
+	return codeOf(err) == codeLockTimeout || codeOf(err) == codeDeadlock
 }

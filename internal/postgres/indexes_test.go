@@ -103,9 +103,9 @@ func TestPrintedScriptRefusesToRunDuringAnIndexBuild(t *testing.T) {
 	}
 }
 
-func TestSchemaWithInternedJobTypesIsRefused(t *testing.T) {
+func TestSchemaThatIsTooOldIsRefused(t *testing.T) {
 	url := pgtest.URL(t)
-	pgtest.Connect(t, url).Exec("CREATE SCHEMA tutti; CREATE TABLE tutti.schema_version AS SELECT 1 AS version")
+	pgtest.Connect(t, url).Exec("CREATE SCHEMA tutti; CREATE TABLE tutti.schema_version AS SELECT 2 AS version")
 	if err := migrate(t, url); err == nil || !strings.Contains(err.Error(), "cannot be upgraded") {
 		t.Errorf("got %v", err)
 	}

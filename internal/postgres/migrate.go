@@ -16,14 +16,14 @@ import (
 
 // SchemaVersion must be incremented with every change of MigrationScript. A change must keep the nodes of the previous
 // version working, so that nodes can be upgraded one at a time.
-const SchemaVersion = 2
+const SchemaVersion = 3
 
 // oldestSchemaVersion is the oldest version that can be upgraded.
-const oldestSchemaVersion = 2
+const oldestSchemaVersion = 3
 
 // featureLevel is the newest level of stored formats and calls between nodes that this version supports. A version that
 // extends them increments it, and uses the additions only once the cluster's level has reached it.
-const featureLevel = 2
+const featureLevel = 3
 
 //go:embed schema.sql
 var schema string
@@ -33,22 +33,21 @@ const lockCluster = normalLockTimeout + "\nSELECT pg_advisory_xact_lock(50018677
 
 const normalLockTimeout = "SET LOCAL lock_timeout = '10s';"
 
-// upgradeLockTimeout limits how long running nodes queue behind an upgrade that waits for a table. It is shorter than
-// the default deadlock_timeout, so that the upgrade fails in a deadlock, and not a node's transaction.
-const upgradeLockTimeout = "SELECT set_config('lock_timeout', '500ms', TRUE) " +
+// upgradeLockTimeout limits how long running nodes queue behind an upgrade that waits for a table. It exceeds the
+// default deadlock_timeout of 1 s, after which the server cancels an autovacuum that is in the way.
+const upgradeLockTimeout = "SELECT set_config('lock_timeout', '1500ms', TRUE) " +
 	"WHERE to_regclass('tutti.schema_version') IS NOT NULL;"
 
-// Migrate repeats an upgrade that timed out waiting for a lock.
 const (
-	migrationAttempts   = 10
-	migrationRetryDelay = 2 * time.Second
+	migrationAttempts = 10              // of Migrate; a starting node retries without limit
+	lockRetryDelay    = 5 * time.Second // lets running nodes catch up after an upgrade has blocked them
 )
 
 const oldSchemaAdvice = "run tutti backup with the version of Tutti that wrote it, " +
 	"and restore the backup into a new database"
 
-// refuseOtherSchema keeps the printed script from changing a schema that is too old, or newer than the script.
-const refuseOtherSchema = `DO $$ BEGIN IF to_regclass('tutti.schema_version') IS NOT NULL THEN
+// refuseUnsupportedSchema keeps the printed script from changing a schema that is too old or too new.
+const refuseUnsupportedSchema = `DO $$ BEGIN IF to_regclass('tutti.schema_version') IS NOT NULL THEN
   IF (SELECT max(version) FROM tutti.schema_version) < %d THEN
     RAISE 'the schema cannot be upgraded: %s';
   ELSIF (SELECT max(version) FROM tutti.schema_version) > %d THEN
@@ -64,7 +63,8 @@ func MigrationScript() string {
 		names, builds = append(names, i.Name), append(builds, i.CreateConcurrently()+";")
 	}
 	return strings.Join([]string{
-		"BEGIN;", lockCluster, fmt.Sprintf(refuseOtherSchema, oldestSchemaVersion, oldSchemaAdvice, SchemaVersion),
+		"BEGIN;", lockCluster,
+		fmt.Sprintf(refuseUnsupportedSchema, oldestSchemaVersion, oldSchemaAdvice, SchemaVersion),
 		refuseDuringBuild, schemaChanges(), fmt.Sprintf(dropInvalidIndexes, strings.Join(names, ",\n    ")), "COMMIT;",
 		"-- These statements do not block writes, and cannot run in a transaction.\n" + strings.Join(builds, "\n"),
 	}, "\n\n")
@@ -91,11 +91,11 @@ func (db *DB) Migrate(ctx context.Context) (previous int, err error) {
 			previous, err = ensureSchema(ctx, tx, true)
 			return err
 		})
-		if codeOf(err) != codeLockTimeout || attempt == migrationAttempts {
+		if !isLockConflict(err) || attempt == migrationAttempts {
 			break
 		}
 		db.opts.Logger.Warn("Another transaction, such as a backup, holds a lock that the migration needs. Retrying.")
-		service.Sleep(ctx, migrationRetryDelay) // the next attempt fails once ctx is done
+		service.Sleep(ctx, lockRetryDelay) // the next attempt fails once ctx is done
 	}
 	if err == nil {
 		err = db.buildIndexes(ctx)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/cluster/database"
 	"github.com/tutti-io/tutti/internal/postgres/readmodel"
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // session is the state that the parts of a database.Session share.
@@ -50,6 +51,9 @@ func (db *DB) Join(
 		}
 		return register(ctx, tx, self, lease)
 	})
+	if isLockConflict(err) { // the caller retries sooner than lockRetryDelay
+		service.Sleep(ctx, lockRetryDelay)
+	}
 	if err != nil {
 		return nil, db.explain(err)
 	}

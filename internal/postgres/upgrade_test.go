@@ -9,7 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/postgres/pgtest"
 )
 
-// lockAllTables takes the locks of a writer on all tables and views. They conflict with every change of the schema.
+// lockAllTables takes the locks of a writer on all tables and views.
 const lockAllTables = `BEGIN; DO $$ DECLARE target regclass; BEGIN
 	FOR target IN SELECT oid FROM pg_class
 		WHERE relnamespace::regnamespace::text IN ('tutti', 'tutti_reporting') AND relkind IN ('r', 'v')
@@ -20,9 +20,12 @@ func TestUpgradeLocksNoUnchangedTable(t *testing.T) {
 	pgtest.RunScript(t, url, MigrationScript())
 	pgtest.Connect(t, url).Exec("DELETE FROM tutti.schema_version")
 	pgtest.Connect(t, url).Exec(lockAllTables)
+	vacuum := pgtest.Connect(t, url)
+	vacuum.Exec("BEGIN; LOCK tutti.job IN SHARE UPDATE EXCLUSIVE MODE") // conflicts with CREATE STATISTICS
 	if err := migrate(t, url); err != nil {
 		t.Error(err)
 	}
+	vacuum.Exec("COMMIT")
 	pgtest.RunScript(t, url, MigrationScript())
 }
 
