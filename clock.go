@@ -65,7 +65,7 @@ func (c *Cluster) withNode(ctx context.Context, canRetry func(error) bool, fn fu
 			return nil
 		}
 		if !wasNotExecuted(err) {
-			unknownOutcome = err
+			unknownOutcome = cmp.Or(unknownOutcome, err)
 		}
 		if g == previous || !g.inner.HasSessionEnded() || !canRetry(err) {
 			return cmp.Or(unknownOutcome, err)

@@ -37,7 +37,7 @@ func (d *stallDetector) update(healthyFor time.Duration) bool {
 		d.failure.set(nil)
 	}
 	now := time.Now() // read before StalledFor, so that a concurrent commit is later than lastStalledAt
-	if min(store.StalledFor(), healthyFor) > cmp.Or(o.stallLimit, o.Lease+stallGracePeriod) {
+	if store.StalledFor(now.Add(-healthyFor)) > cmp.Or(o.stallLimit, o.Lease+stallGracePeriod) {
 		d.lastStalledAt = now
 		cause := cmp.Or(errors.Unwrap(store.Err()), errors.New("the database does not respond"))
 		if d.failure.set(fmt.Errorf("%w: %w", errReadModelStalled, cause)) {

@@ -99,7 +99,7 @@ func readClock(r *http.Request, c Control) (any, error) {
 	return map[string]any{"epochMilli": now.UnixMilli(), "instant": now.UTC().Format(time.RFC3339Nano)}, err
 }
 
-func readChangedClock(r *http.Request, c Control) (any, error) {
+func readClockAfterChange(r *http.Request, c Control) (any, error) {
 	body, err := readClock(r, c)
 	if err != nil {
 		return nil, errClockUnreadable
@@ -111,7 +111,7 @@ func resetClock(r *http.Request, c Control) (any, error) {
 	if err := c.ResetClock(r.Context()); err != nil {
 		return nil, err
 	}
-	return readChangedClock(r, c)
+	return readClockAfterChange(r, c)
 }
 
 // changeClock returns an endpoint that passes a field of the request body to change.
@@ -126,7 +126,7 @@ func changeClock(field string, change func(Control, context.Context, int64) erro
 		if err := change(c, r.Context(), millis); err != nil {
 			return nil, err
 		}
-		return readChangedClock(r, c)
+		return readClockAfterChange(r, c)
 	}
 }
 

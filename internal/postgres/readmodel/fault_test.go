@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
@@ -108,13 +109,13 @@ func TestWriteOnASilentConnectionIsRepeated(t *testing.T) {
 
 func TestAttemptInProgressDoesNotCountAsAStall(t *testing.T) {
 	n, conn := stallInCommit(t, readmodeltest.URL(t))
-	before := n.StalledFor()
-	if after := n.StalledFor(); after != before {
+	before := n.StalledFor(time.Time{})
+	if after := n.StalledFor(time.Time{}); after != before {
 		t.Errorf("the stall grew from %v to %v during one attempt", before, after)
 	}
 	conn.Close()
 	n.write(2, 2, instance(instanceKey(2, 2), definition(1), "ACTIVE")...)
-	if stalled := n.StalledFor(); stalled != 0 {
+	if stalled := n.StalledFor(time.Time{}); stalled != 0 {
 		t.Errorf("stalled for %v after a successful write", stalled)
 	}
 }

@@ -155,7 +155,10 @@ func (p *pathTotal) add(durations []int64, omitTerminated bool) error {
 		for _, d := range durations[:count] {
 			if d >= 0 {
 				element.Durations.Add(d)
-			} else if element.Terminated++; !omitTerminated {
+				continue
+			}
+			element.Terminated++
+			if !omitTerminated {
 				element.Durations.Add(^d)
 			}
 		}

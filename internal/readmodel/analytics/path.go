@@ -56,7 +56,8 @@ func (p *Path) Fields(c *codec.Codec) {
 	c.Bool(&p.hasUserTask)
 }
 
-// set replaces the path with that of the executions, which it sorts. It returns their Instance.durations.
+// set replaces the path with that of the executions, which it sorts. It returns their durations, encoded as in
+// Instance.durations.
 func (p *Path) set(executions []Execution) []int64 {
 	slices.SortFunc(executions, func(a, b Execution) int {
 		return cmp.Or(strings.Compare(a.ElementID, b.ElementID), cmp.Compare(a.Scope, b.Scope))

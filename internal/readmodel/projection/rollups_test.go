@@ -4,16 +4,27 @@ import (
 	"context"
 	"errors"
 	"math"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/readmodel/analytics"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 func updateAllRollups(t testing.TB, s *Store) {
 	for hasMore, err := true, error(nil); hasMore; {
 		if hasMore, err = s.UpdateRollups(t.Context()); err != nil {
 			t.Fatal(err)
+		}
+	}
+}
+
+func TestUpgradeDiscardsRollupsOfAnOlderEncoding(t *testing.T) {
+	schema := &sqlite.Schema{Columns: map[string][]string{rollupTable.Name: rollupTable.ColumnNames()}}
+	for version, want := range map[int]bool{rollupFormat - 1: true, rollupFormat: false} {
+		if got := slices.Contains(migrationStatements(schema, version), resetRollups); got != want {
+			t.Errorf("version %d: the rollups are discarded: %t, want %t", version, got, want)
 		}
 	}
 }

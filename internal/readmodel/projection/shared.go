@@ -108,16 +108,17 @@ func (s *Store) writeBatches(ctx context.Context, move CursorMove) error {
 	return s.writer.transaction(ctx, move, s.writer.write)
 }
 
-// StalledFor returns how long batches have been waiting without any write succeeding. An attempt in progress does not
-// count, because it has a time limit and may still succeed.
-func (s *Store) StalledFor() time.Duration {
+// StalledFor returns how long batches have been waiting without any write succeeding. The time before since does not
+// count. Nor does an attempt in progress, because it has a time limit and may still succeed.
+func (s *Store) StalledFor(since time.Time) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	since = laterTime(since, s.lastCommitAt)
 	switch {
 	case !s.oldest.IsZero():
-		return s.attemptBeganAt.Sub(laterTime(s.oldest, s.lastCommitAt))
+		return max(0, s.attemptBeganAt.Sub(laterTime(s.oldest, since)))
 	case len(s.queue) > 0:
-		return time.Since(laterTime(s.queue[0].at, s.lastCommitAt))
+		return time.Since(laterTime(s.queue[0].at, since))
 	}
 	return 0
 }
