@@ -125,12 +125,21 @@ func (p *testPartition) cachedState() *state.Tx {
 	return state.NewTx(p.cache.Wrap(p.kv), p.number)
 }
 
+// end ends a transaction on cachedState.
+func (p *testPartition) end(tx *engine.Tx) *engine.Outcome {
+	out := tx.End()
+	if p.cache != nil {
+		p.cache.Flush()
+	}
+	return out
+}
+
 // transact runs work in a transaction and retries it after panics, as a real partition does.
 func (tc *testCluster) transact(p *testPartition, work func(*engine.Tx)) {
 	if p.engine.Tuning().BeforeStep == nil {
 		tx := p.engine.Begin(p.cachedState(), tc.now)
 		work(tx)
-		tc.applyOutcome(p, tx.End())
+		tc.applyOutcome(p, p.end(tx))
 		return
 	}
 	var attempts engine.PanicTracker
@@ -141,7 +150,7 @@ func (tc *testCluster) transact(p *testPartition, work func(*engine.Tx)) {
 			tx = p.engine.Begin(p.cachedState(), tc.now)
 			attempts.Prepare(tx)
 			work(tx)
-			return tx.End(), nil
+			return p.end(tx), nil
 		}()
 		if cause == nil {
 			tc.stopped += len(out.Stopped)

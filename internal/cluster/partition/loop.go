@@ -222,6 +222,7 @@ func storeFailure(cause any) error {
 // applyBatch writes an executed batch to the journal and passes it to the commit loop.
 func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) error {
 	out := tx.End()
+	p.cache.Flush()
 	p.rounds.hasQueuedSteps, p.rounds.roundStalled = out.HasQueuedSteps, e.isRound && out.Position == 0
 	if !e.isRound && out.LastTicket != 0 {
 		p.rounds.awaitedTicket = out.LastTicket

@@ -5,14 +5,15 @@ import (
 	"slices"
 )
 
-// Cache is a write-through KV that keeps the rows of recently used entities in memory from one transaction to the next.
-// It serves one partition, all of whose writes must pass through it. It is not safe for concurrent use.
+// Cache is a KV that keeps the rows of recently used entities in memory from one transaction to the next, and buffers a
+// transaction's writes until Flush. It serves one partition, all of whose writes must pass through it. It is not safe
+// for concurrent use.
 //
 // It caches groups: all rows whose keys start with the same table and entity key. The variables of a scope form a
 // group; in the other cached tables a group is one row. A group is cached completely or not at all, so the cache also
 // answers scans and lookups of missing variables.
 type Cache struct {
-	kv          KV
+	kv          writeBuffer
 	groups      map[groupID]group
 	bytes       int
 	limit       int
@@ -38,15 +39,20 @@ const (
 )
 
 // NewCache returns an empty cache of about limit bytes.
-func NewCache(limit int) *Cache { return &Cache{groups: map[groupID]group{}, limit: limit} }
+func NewCache(limit int) *Cache {
+	return &Cache{kv: writeBuffer{byHash: map[uint64]int{}}, groups: map[groupID]group{}, limit: limit}
+}
 
-// Wrap starts the next transaction, which reads and writes kv.
+// Wrap starts the next transaction, which reads and writes kv. End it with Flush or Reset.
 func (c *Cache) Wrap(kv KV) KV {
-	c.kv = kv
+	c.kv.store = kv
 	return c
 }
 
-// Reset empties the cache. Call it after discarding a transaction that has written anything.
+// Flush passes the transaction's remaining writes to its KV. Call it before committing.
+func (c *Cache) Flush() { c.kv.flush() }
+
+// Reset empties the cache and drops buffered writes. Call it after discarding a transaction that has written anything.
 func (c *Cache) Reset() { *c = *NewCache(c.limit) }
 
 // groupOf returns the group of a key, and whether its table is cached.
@@ -150,11 +156,15 @@ func (c *Cache) Set(key, value []byte) {
 		return
 	}
 	g, isCached := c.take(id)
-	if i, found := g.search(key); found && bytes.Equal(g.rows[i].value, value) {
+	switch i, found := g.search(key); {
+	case found && bytes.Equal(g.rows[i].value, value):
 		c.add(id, g)
 		return
+	case isCached && !found:
+		c.kv.insert(key, value)
+	default:
+		c.kv.Set(key, value)
 	}
-	c.kv.Set(key, value)
 	if isCached || id.isSingleRow() {
 		g.set(key, value)
 		c.add(id, g)

@@ -2,6 +2,7 @@ package state
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -11,8 +12,15 @@ import (
 func TestCacheMatchesStore(t *testing.T) {
 	for seed := range uint64(30) {
 		c := NewCache([]int{2000, 1 << 20}[seed%2])
-		if !slices.Equal(randomReads(seed, c.Wrap(NewMemory())), randomReads(seed, NewMemory())) {
-			t.Fatalf("seed %d: the cache changes the results of reads", seed)
+		cached, plain := NewMemory(), NewMemory()
+		for transaction := range uint64(20) {
+			seed := 20*seed + transaction
+			if !slices.Equal(randomReads(seed, c.Wrap(cached)), randomReads(seed, plain)) {
+				t.Fatalf("seed %d: the cache changes the results of reads", seed)
+			}
+			if c.Flush(); !maps.Equal(cached.values, plain.values) {
+				t.Fatalf("seed %d: the cache changes the content of the store", seed)
+			}
 		}
 		size := 0
 		for _, g := range c.groups {
@@ -28,24 +36,26 @@ func TestCacheMatchesStore(t *testing.T) {
 }
 
 func TestCacheSkipsUnchangedRows(t *testing.T) {
-	store := &setCounter{KV: NewMemory()}
-	tx := NewTx(NewCache(1<<20).Wrap(store), 1)
+	c, store := NewCache(1<<20), &writeLog{KV: NewMemory()}
 	for _, parent := range []int64{7, 7, 8, 8, 7} {
-		tx.PutProcess(&Process{Key: 1, Parent: parent})
+		NewTx(c.Wrap(store), 1).PutProcess(&Process{Key: 1, Parent: parent})
+		c.Flush()
 	}
-	if parent := NewTx(store, 1).Process(1).Parent; store.sets != 3 || parent != 7 {
-		t.Errorf("the store has parent %d after %d writes, want 7 after 3", parent, store.sets)
+	if parent := NewTx(store, 1).Process(1).Parent; len(store.writes) != 3 || parent != 7 {
+		t.Errorf("the store has parent %d after %d writes, want 7 after 3", parent, len(store.writes))
 	}
 }
 
-type setCounter struct {
-	KV
-	sets int
-}
-
-func (c *setCounter) Set(key, value []byte) {
-	c.sets++
-	c.KV.Set(key, value)
+func TestCacheSkipsVariablesThatDoNotOutliveTheTransaction(t *testing.T) {
+	c, store := NewCache(1<<20), &writeLog{KV: NewMemory()}
+	tx := NewTx(c.Wrap(store), 1)
+	tx.DeclareNoVariables(1)
+	tx.PutVariable(1, "a", &Variable{})
+	tx.PutVariable(1, "b", &Variable{})
+	tx.DeleteVariables(1)
+	if c.Flush(); len(store.writes) > 0 {
+		t.Errorf("the store received %q, want nothing", store.writes)
+	}
 }
 
 // randomReads performs random operations on kv and returns the results of the reads.
@@ -86,7 +96,7 @@ func randomReads(seed uint64, kv KV) (reads []string) {
 			reads = append(reads, fmt.Sprint(tx.Process(key)))
 		}
 	}
-	for range 1000 {
+	for range 100 {
 		operate()
 	}
 	return reads
@@ -98,6 +108,7 @@ func TestCacheAnswersWithoutStore(t *testing.T) {
 	tx.PutProcess(&Process{Key: 1})
 	tx.DeclareNoVariables(1)
 	tx.PutVariable(1, "a", &Variable{})
+	c.Flush()
 
 	tx, count := NewTx(c.Wrap(nil), 1), 0
 	tx.EachVariable(1, func(string, *Variable) bool { count++; return true })

@@ -69,9 +69,6 @@ func (b *Batch) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 	}
 }
 
-// Size returns the current size of the batch in bytes.
-func (b *Batch) Size() int { return b.b.Len() }
-
 // entryBuffer is scratch space for encoding a log entry. A larger entry allocates its own memory.
 type entryBuffer [256 << 10]byte
 
