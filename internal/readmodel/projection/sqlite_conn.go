@@ -11,8 +11,12 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// rowsPerStatement is the size of a multi-row statement in SQLite. Remaining rows are written one at a time.
-const rowsPerStatement = 50
+// Statements for SQLite handle one row or one of these numbers of rows, so that few statements are prepared. Large ones
+// cost less per row, because SQLite copies each page that a statement changes to the statement's journal.
+const (
+	smallStatementRows = 16
+	largeStatementRows = 192
+)
 
 var positionTable = &TableSchema{Name: "position", KeyLength: 1,
 	Columns: slices.Concat(integers(Keep, "partition"), integers(Replace, "position"))}
@@ -70,8 +74,11 @@ func (c *sqliteConn) Exec(ctx context.Context, query string, args ...any) error 
 func (c *sqliteConn) Upsert(ctx context.Context, t *TableSchema, values []any) error {
 	for width := len(t.Columns); len(values) > 0; {
 		shape := upsertShape{t, 1}
-		if len(values) >= rowsPerStatement*width {
-			shape.rows = rowsPerStatement
+		switch rows := len(values) / width; {
+		case rows >= largeStatementRows:
+			shape.rows = largeStatementRows
+		case rows >= smallStatementRows:
+			shape.rows = smallStatementRows
 		}
 		err := c.conn.Raw(func(conn any) error { return c.upsertRows(ctx, conn.(driver.Conn), shape, values) })
 		if err != nil {

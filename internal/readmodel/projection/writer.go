@@ -43,7 +43,7 @@ func newWriter(db Conn, isShared bool) *writer {
 	w := &writer{
 		db:           db,
 		isShared:     isShared,
-		chunkSize:    rowsPerStatement,
+		chunkSize:    largeStatementRows,
 		beforeCommit: func() {},
 		cursors:      Positions{},
 		interner:     interner{db: db},
@@ -339,7 +339,7 @@ func (w *writer) queryIn(ctx context.Context, query string, keys []int64, end st
 	return w.db.Query(ctx, query+list+end, args, visit)
 }
 
-// keyList returns the placeholders and parameters for a chunk of keys. It uses only two list lengths, so that few
+// keyList returns the placeholders and parameters for a chunk of keys. It uses only three list lengths, so that few
 // statements are prepared.
 func (w *writer) keyList(keys []int64) (list string, args []any) {
 	switch {
@@ -350,11 +350,13 @@ func (w *writer) keyList(keys []int64) (list string, args []any) {
 	case w.isShared:
 		return sqlite.ListValues, []any{sqlite.EncodeList(keys)}
 	}
-	args = make([]any, rowsPerStatement)
+	length := largeStatementRows
+	if len(keys) <= smallStatementRows {
+		length = smallStatementRows
+	}
+	args = make([]any, length)
 	for i := range args {
 		args[i] = keys[min(i, len(keys)-1)] // pad with the last key
 	}
-	return fullKeyList, args
+	return "(?" + strings.Repeat(",?", length-1) + ")", args
 }
-
-var fullKeyList = "(?" + strings.Repeat(",?", rowsPerStatement-1) + ")"
