@@ -17,6 +17,7 @@ type Instances struct {
 // cachedInstance is an entry of the write-back cache of element instances.
 type cachedInstance struct {
 	inst    *state.Instance // nil if the instance does not exist
+	node    *Node           // the last result of Instances.Node
 	stored  bool            // the state has a row for it
 	dirty   bool
 	deleted bool
@@ -24,6 +25,15 @@ type cachedInstance struct {
 
 // Get returns an element instance, or nil. Call MarkDirty after changing it.
 func (is *Instances) Get(key int64) *state.Instance {
+	if c := is.entry(key); c != nil {
+		return c.inst
+	}
+	return nil
+}
+
+// entry returns the cache entry of an element instance, loading it if needed. It returns nil if key is 0 or the
+// transaction has deleted the instance.
+func (is *Instances) entry(key int64) *cachedInstance {
 	if key == 0 {
 		return nil
 	}
@@ -36,7 +46,7 @@ func (is *Instances) Get(key int64) *state.Instance {
 	if c.deleted {
 		return nil
 	}
-	return c.inst
+	return c
 }
 
 // add registers a new element instance.
@@ -126,23 +136,27 @@ type Node struct {
 // Node returns the Node of an element instance, or nil if it has ended. It panics if the model cannot be parsed, unless
 // the root process instance is terminating.
 func (is *Instances) Node(key int64) *Node {
-	inst := is.Get(key)
-	if inst == nil {
+	c := is.entry(key)
+	if c == nil || c.inst == nil {
 		return nil
 	}
-	n := is.nodeOrPlaceholder(inst)
-	if n.Model.parseErr != nil {
-		if root := is.Get(inst.Root); root != nil && root.Stage != state.Terminate {
-			panic(n.Model.parseErr)
+	if n := is.nodeOf(c.inst); c.node == nil || *c.node != n { // a migration changes the element and the model
+		c.node = new(n)
+	}
+	if err := c.node.Model.parseErr; err != nil {
+		if root := is.Get(c.inst.Root); root != nil && root.Stage != state.Terminate {
+			panic(err)
 		}
 	}
-	return n
+	return c.node
 }
 
 // nodeOrPlaceholder returns the Node of inst, with a placeholder model if the real one cannot be parsed.
-func (is *Instances) nodeOrPlaceholder(inst *state.Instance) *Node {
+func (is *Instances) nodeOrPlaceholder(inst *state.Instance) *Node { return new(is.nodeOf(inst)) }
+
+func (is *Instances) nodeOf(inst *state.Instance) Node {
 	m := is.tx.Definitions.modelOrPlaceholder(inst.Definition)
-	return &Node{inst, m.Process.Elements[inst.Element], m}
+	return Node{inst, m.Process.Elements[inst.Element], m}
 }
 
 // Parent returns the scope that contains n, or nil for a process instance.

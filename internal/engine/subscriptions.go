@@ -37,6 +37,9 @@ func CatchEvents(el *bpmn.Element) []*bpmn.Element {
 
 // evaluateAll evaluates the catch events of n.
 func (ss *Subscriptions) evaluateAll(n *Node) ([]EventSpec, *Failure) {
+	if len(CatchEvents(n.Element)) == 0 {
+		return nil, nil
+	}
 	return ss.EvaluateAllWith(n.Element, ss.tx.Variables.InScope(n.Instance.Key),
 		ss.tx.Variables.InScope(n.Instance.Scope))
 }

@@ -120,11 +120,19 @@ type Tx struct {
 	value     []byte // scratch for values
 	codec     codec.Reusable
 	writes    int
+
+	target       codec.Fields       // the entity that get is reading
+	decodeTarget func(value []byte) // created once, because a closure per read would be allocated
 }
 
 // NewTx returns a transaction on the state of a partition in kv.
 func NewTx(kv KV, partition int32) *Tx {
 	tx := &Tx{kv: kv, partition: uint16(partition), key: make([]byte, 0, 128), value: make([]byte, 0, 1024)}
+	tx.decodeTarget = func(value []byte) {
+		if err := tx.codec.Decode(value, tx.target); err != nil {
+			panic(err)
+		}
+	}
 	tx.Agents.tx = tx
 	tx.BatchOperations.tx = tx
 	tx.BusinessIDs.tx = tx
@@ -172,11 +180,8 @@ func lastKey(k []byte) int64 { return keyAt(k, len(k)-8) }
 // get reads the entity at key into v.
 func (tx *Tx) get(key []byte, v codec.Fields) bool {
 	tx.key = key[:0]
-	return tx.kv.Get(key, func(value []byte) {
-		if err := tx.codec.Decode(value, v); err != nil {
-			panic(err)
-		}
-	})
+	tx.target = v
+	return tx.kv.Get(key, tx.decodeTarget)
 }
 
 func (tx *Tx) has(key []byte) bool {
