@@ -32,7 +32,14 @@ func TestWriteBuffer(t *testing.T) {
 	}{
 		"delays writes": {func(w *writeBuffer) { w.Set(a, one); w.Delete(b) }, nil},
 		"sorts the last write of each key": {
-			func(w *writeBuffer) { w.Set(c, one); w.Set(b, one); w.Delete(a); w.Set(c, two); w.Delete(b); w.flush() },
+			func(w *writeBuffer) {
+				w.Set(c, one)
+				w.Set(b, one)
+				w.Delete(a)
+				w.Set(c, two)
+				w.Delete(b)
+				w.flush()
+			},
 			[]string{"-a", "-b", "c=2"},
 		},
 		"drops a deleted insertion": {
