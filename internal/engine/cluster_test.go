@@ -125,8 +125,8 @@ func (p *testPartition) cachedState() *state.Tx {
 	return state.NewTx(p.cache.Wrap(p.kv), p.number)
 }
 
-// end ends a transaction on cachedState.
-func (p *testPartition) end(tx *engine.Tx) *engine.Outcome {
+// endAndFlush ends a transaction on cachedState.
+func (p *testPartition) endAndFlush(tx *engine.Tx) *engine.Outcome {
 	out := tx.End()
 	if p.cache != nil {
 		p.cache.Flush()
@@ -139,7 +139,7 @@ func (tc *testCluster) transact(p *testPartition, work func(*engine.Tx)) {
 	if p.engine.Tuning().BeforeStep == nil {
 		tx := p.engine.Begin(p.cachedState(), tc.now)
 		work(tx)
-		tc.applyOutcome(p, p.end(tx))
+		tc.applyOutcome(p, p.endAndFlush(tx))
 		return
 	}
 	var attempts engine.PanicTracker
@@ -150,7 +150,7 @@ func (tc *testCluster) transact(p *testPartition, work func(*engine.Tx)) {
 			tx = p.engine.Begin(p.cachedState(), tc.now)
 			attempts.Prepare(tx)
 			work(tx)
-			return p.end(tx), nil
+			return p.endAndFlush(tx), nil
 		}()
 		if cause == nil {
 			tc.stopped += len(out.Stopped)

@@ -134,13 +134,13 @@ type Node struct {
 }
 
 // Node returns the Node of an element instance, or nil if it has ended. It panics if the model cannot be parsed, unless
-// the root process instance is terminating.
+// the root process instance is terminating. Callers share the Node and must not change its fields.
 func (is *Instances) Node(key int64) *Node {
 	c := is.entry(key)
 	if c == nil || c.inst == nil {
 		return nil
 	}
-	if n := is.nodeOf(c.inst); c.node == nil || *c.node != n { // a migration changes the element and the model
+	if n := is.buildNode(c.inst); c.node == nil || *c.node != n { // a migration changes the element and the model
 		c.node = new(n)
 	}
 	if err := c.node.Model.parseErr; err != nil {
@@ -152,9 +152,9 @@ func (is *Instances) Node(key int64) *Node {
 }
 
 // nodeOrPlaceholder returns the Node of inst, with a placeholder model if the real one cannot be parsed.
-func (is *Instances) nodeOrPlaceholder(inst *state.Instance) *Node { return new(is.nodeOf(inst)) }
+func (is *Instances) nodeOrPlaceholder(inst *state.Instance) *Node { return new(is.buildNode(inst)) }
 
-func (is *Instances) nodeOf(inst *state.Instance) Node {
+func (is *Instances) buildNode(inst *state.Instance) Node {
 	m := is.tx.Definitions.modelOrPlaceholder(inst.Definition)
 	return Node{inst, m.Process.Elements[inst.Element], m}
 }

@@ -37,17 +37,21 @@ func CatchEvents(el *bpmn.Element) []*bpmn.Element {
 
 // evaluateAll evaluates the catch events of n.
 func (ss *Subscriptions) evaluateAll(n *Node) ([]EventSpec, *Failure) {
-	if len(CatchEvents(n.Element)) == 0 {
+	events := CatchEvents(n.Element)
+	if len(events) == 0 {
 		return nil, nil
 	}
-	return ss.EvaluateAllWith(n.Element, ss.tx.Variables.InScope(n.Instance.Key),
-		ss.tx.Variables.InScope(n.Instance.Scope))
+	return ss.evaluateEach(events, ss.tx.Variables.InScope(n.Instance.Key), ss.tx.Variables.InScope(n.Instance.Scope))
 }
 
 // EvaluateAllWith evaluates the catch events of host, given its own variables and those of its parent scope.
 func (ss *Subscriptions) EvaluateAllWith(host *bpmn.Element, own, outer feel.Variables) ([]EventSpec, *Failure) {
+	return ss.evaluateEach(CatchEvents(host), own, outer)
+}
+
+func (ss *Subscriptions) evaluateEach(events []*bpmn.Element, own, outer feel.Variables) ([]EventSpec, *Failure) {
 	var out []EventSpec
-	for _, el := range slices.Backward(CatchEvents(host)) {
+	for _, el := range slices.Backward(events) {
 		vars := own
 		if el.Type == bpmn.BoundaryEvent && el.Event == bpmn.MessageEvent { // its correlation key ignores the host's inputs
 			vars = outer

@@ -27,6 +27,7 @@ var diagnoses = map[string]string{
 	"42501":         "denies a permission; make Tutti's user the owner of the database",
 	"53100":         "is full; free or add disk space",
 	"53300":         "has no free connection; raise max_connections or use a pooler",
+	codeDeadlock:    "has ended a deadlock with another transaction, such as an upgrade; try again",
 	codeLockTimeout: "is locked by another transaction; try again when it has ended",
 	"57P01":         "has closed the connection",
 	"57P03":         "is starting or stopping",

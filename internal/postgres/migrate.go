@@ -34,7 +34,8 @@ const lockCluster = normalLockTimeout + "\nSELECT pg_advisory_xact_lock(50018677
 const normalLockTimeout = "SET LOCAL lock_timeout = '10s';"
 
 // upgradeLockTimeout limits how long running nodes queue behind an upgrade that waits for a table. It exceeds the
-// default deadlock_timeout of 1 s, after which the server cancels an autovacuum that is in the way.
+// default deadlock_timeout of 1 s, after which the server cancels an autovacuum that blocks the upgrade. In return, a
+// deadlock with the upgrade can fail a node's transaction.
 const upgradeLockTimeout = "SELECT set_config('lock_timeout', '1500ms', TRUE) " +
 	"WHERE to_regclass('tutti.schema_version') IS NOT NULL;"
 

@@ -51,7 +51,7 @@ func (db *DB) Join(
 		}
 		return register(ctx, tx, self, lease)
 	})
-	if isLockConflict(err) { // the caller retries sooner than lockRetryDelay
+	if isLockConflict(err) { // wait here, because the caller's own retry delay is too short
 		service.Sleep(ctx, lockRetryDelay)
 	}
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 // group; in the other cached tables a group is one row. A group is cached completely or not at all, so the cache also
 // answers scans and lookups of missing variables.
 type Cache struct {
-	kv          writeBuffer
+	buffer      writeBuffer
 	groups      map[groupID]group
 	bytes       int
 	limit       int
@@ -40,17 +40,21 @@ const (
 
 // NewCache returns an empty cache of about limit bytes.
 func NewCache(limit int) *Cache {
-	return &Cache{kv: writeBuffer{byHash: map[uint64]int{}}, groups: map[groupID]group{}, limit: limit}
+	return &Cache{buffer: writeBuffer{byHash: map[uint64]int{}}, groups: map[groupID]group{}, limit: limit}
 }
 
-// Wrap starts the next transaction, which reads and writes kv. End it with Flush or Reset.
+// Wrap starts the next transaction, which reads and writes kv. It panics if the previous transaction has buffered
+// writes, because they would be committed with the wrong one.
 func (c *Cache) Wrap(kv KV) KV {
-	c.kv.store = kv
+	if len(c.buffer.writes) > 0 {
+		panic("state: the previous transaction has ended without Cache.Flush or Cache.Reset")
+	}
+	c.buffer.store = kv
 	return c
 }
 
-// Flush passes the transaction's remaining writes to its KV. Call it before committing.
-func (c *Cache) Flush() { c.kv.flush() }
+// Flush writes the buffered changes to the KV that was passed to Wrap. Call it before committing.
+func (c *Cache) Flush() { c.buffer.flush() }
 
 // Reset empties the cache and drops buffered writes. Call it after discarding a transaction that has written anything.
 func (c *Cache) Reset() { *c = *NewCache(c.limit) }
@@ -127,7 +131,7 @@ func (c *Cache) add(id groupID, g group) {
 func (c *Cache) Get(key []byte, read func([]byte)) bool {
 	id, isCacheable := groupOf(key)
 	if !isCacheable {
-		return c.kv.Get(key, read)
+		return c.buffer.Get(key, read)
 	}
 	if g, ok := c.groups[id]; ok {
 		i, found := g.search(key)
@@ -136,7 +140,7 @@ func (c *Cache) Get(key []byte, read func([]byte)) bool {
 		}
 		return found
 	}
-	return c.kv.Get(key, func(value []byte) {
+	return c.buffer.Get(key, func(value []byte) {
 		if id.isSingleRow() {
 			var g group
 			g.set(key, value)
@@ -152,7 +156,7 @@ func (c *Cache) Set(key, value []byte) {
 	c.writes++
 	id, isCacheable := groupOf(key)
 	if !isCacheable {
-		c.kv.Set(key, value)
+		c.buffer.Set(key, value)
 		return
 	}
 	g, isCached := c.take(id)
@@ -161,9 +165,9 @@ func (c *Cache) Set(key, value []byte) {
 		c.add(id, g)
 		return
 	case isCached && !found:
-		c.kv.insert(key, value)
+		c.buffer.insert(key, value)
 	default:
-		c.kv.Set(key, value)
+		c.buffer.Set(key, value)
 	}
 	if isCached || id.isSingleRow() {
 		g.set(key, value)
@@ -173,7 +177,7 @@ func (c *Cache) Set(key, value []byte) {
 
 // Delete implements KV. It evicts the whole group, because the rows of a group are deleted together.
 func (c *Cache) Delete(key []byte) {
-	c.kv.Delete(key)
+	c.buffer.Delete(key)
 	c.writes++
 	if id, isCacheable := groupOf(key); isCacheable {
 		c.take(id)
@@ -184,7 +188,7 @@ func (c *Cache) Delete(key []byte) {
 func (c *Cache) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 	id, isCacheable := groupOf(lower)
 	if !isCacheable || len(lower) != groupIDLength || !bytes.Equal(upper, successor(lower)) {
-		c.kv.Scan(lower, upper, visit)
+		c.buffer.Scan(lower, upper, visit)
 		return
 	}
 	g, ok := c.groups[id]
@@ -204,7 +208,7 @@ func (c *Cache) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 // scanAndAdd scans a group in the store, and caches it if visit reads all of it and writes nothing.
 func (c *Cache) scanAndAdd(id groupID, lower, upper []byte, visit func(key, value []byte) bool) {
 	g, isComplete, writes := group{}, true, c.writes
-	c.kv.Scan(lower, upper, func(key, value []byte) bool {
+	c.buffer.Scan(lower, upper, func(key, value []byte) bool {
 		g.set(key, value)
 		isComplete = visit(key, value)
 		return isComplete
@@ -215,8 +219,8 @@ func (c *Cache) scanAndAdd(id groupID, lower, upper []byte, visit func(key, valu
 	}
 }
 
-// DeclareNoVariables tells the transaction's Cache, if it has one, that a scope has no variables yet. Those that it
-// gets are then cached without reading the store.
+// DeclareNoVariables tells the transaction's Cache, if it has one, that a scope has no variables yet. Variables that
+// are added later are cached without reading the store. If the scope does have variables, their deletion can be lost.
 func (tx *Tx) DeclareNoVariables(scope int64) {
 	if c, ok := tx.kv.(*Cache); ok {
 		id := groupID(tx.variableKey(scope, ""))

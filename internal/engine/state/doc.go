@@ -11,7 +11,7 @@
 // A Tx reads its own writes, which are invisible to others until they are committed. It accesses a KV, implemented on
 // Pebble by package journal and in memory by Memory. A failing KV panics with a *StorageError and an undecodable value
 // with codec.ErrCorrupt, because no command can continue after either. A running partition puts a Cache of recently
-// used rows in front of its KV.
+// used rows in front of its KV. The Cache buffers writes until Flush.
 //
 // Invariants:
 //   - A Tx touches only the keys of its partition.

@@ -10,7 +10,8 @@ import (
 
 // KV is one transaction on an ordered key-value store.
 type KV interface {
-	// Get calls read with the value of key and reports whether the key exists. The value is valid only during the call.
+	// Get calls read with the value of key and reports whether the key exists. The value is valid only during the call,
+	// and read must not write to the KV.
 	Get(key []byte, read func(value []byte)) bool
 	Set(key, value []byte)
 	Delete(key []byte)
@@ -122,7 +123,7 @@ type Tx struct {
 	writes    int
 
 	target       codec.Fields       // the entity that get is reading
-	decodeTarget func(value []byte) // created once, because a closure per read would be allocated
+	decodeTarget func(value []byte) // decodes into target; created once to avoid an allocation per read
 }
 
 // NewTx returns a transaction on the state of a partition in kv.

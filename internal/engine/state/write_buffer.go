@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// writeBuffer is a KV that delays writes to another KV until flush. It passes on only the last write of each key, and
-// passes the keys on in order, which the store inserts faster.
+// writeBuffer is a KV that delays writes to another KV until flush. It writes only the last value of each key, in key
+// order, because the store inserts sorted keys faster.
 type writeBuffer struct {
 	store  KV
 	writes []bufferedWrite // one per key
@@ -16,9 +16,9 @@ type writeBuffer struct {
 }
 
 type bufferedWrite struct {
-	key, value []byte
-	isDeletion bool
-	isNewKey   bool // the store does not have the key, so a deletion need not reach it
+	key, value        []byte
+	isDeletion        bool
+	isAbsentFromStore bool // if true, a deletion need not reach the store
 }
 
 // A writeBuffer flushes itself before it exceeds these limits.
@@ -48,7 +48,7 @@ func (b *writeBuffer) Set(key, value []byte) { b.add(bufferedWrite{key: key, val
 // insert is Set for a key that is known not to exist. If the key is deleted before the next flush, the store sees
 // neither write.
 func (b *writeBuffer) insert(key, value []byte) {
-	b.add(bufferedWrite{key: key, value: value, isNewKey: true})
+	b.add(bufferedWrite{key: key, value: value, isAbsentFromStore: true})
 }
 
 // Delete implements KV.
@@ -103,7 +103,7 @@ func (w *bufferedWrite) applyTo(store KV) {
 	switch {
 	case !w.isDeletion:
 		store.Set(w.key, w.value)
-	case !w.isNewKey:
+	case !w.isAbsentFromStore:
 		store.Delete(w.key)
 	}
 }

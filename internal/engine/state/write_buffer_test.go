@@ -66,7 +66,9 @@ func TestWriteBuffer(t *testing.T) {
 				w.Set(a, one)
 				w.byHash[maphash.Bytes(keyHashSeed, b)] = 0
 				w.Set(b, two)
-				w.Get(b, func(value []byte) { w.Set(c, value) })
+				var read []byte
+				w.Get(b, func(value []byte) { read = slices.Clone(value) })
+				w.Set(c, read)
 				w.flush()
 			},
 			[]string{"b=2", "a=1", "c=2"},

@@ -108,12 +108,12 @@ func (s *Store) writeBatches(ctx context.Context, move CursorMove) error {
 	return s.writer.transaction(ctx, move, s.writer.write)
 }
 
-// StalledFor returns how long batches have been waiting without any write succeeding. The time before since does not
-// count. Nor does an attempt in progress, because it has a time limit and may still succeed.
-func (s *Store) StalledFor(since time.Time) time.Duration {
+// StalledFor returns how long batches have been waiting without any write succeeding. It excludes the time before
+// notBefore, and the attempt in progress, which has a time limit and may still succeed.
+func (s *Store) StalledFor(notBefore time.Time) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	since = laterTime(since, s.lastCommitAt)
+	since := laterTime(notBefore, s.lastCommitAt)
 	switch {
 	case !s.oldest.IsZero():
 		return max(0, s.attemptBeganAt.Sub(laterTime(s.oldest, since)))

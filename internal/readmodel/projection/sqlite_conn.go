@@ -11,8 +11,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// Statements for SQLite handle one row or one of these numbers of rows, so that few statements are prepared. Large ones
-// cost less per row, because SQLite copies each page that a statement changes to the statement's journal.
+// A SQLite statement handles 1, 16 or 192 rows, so that few statements are prepared. Large ones cost less per row.
 const (
 	smallStatementRows = 16
 	largeStatementRows = 192

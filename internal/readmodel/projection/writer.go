@@ -19,7 +19,7 @@ const sharedChunkSize = 8192
 type writer struct {
 	db           Conn
 	isShared     bool
-	chunkSize    int // the number of rows per statement
+	chunkSize    int // the maximum number of rows per statement
 	beforeCommit func()
 	cursors      Positions // the positions that this writer has committed, for which its caches are valid
 	interner     interner

@@ -20,7 +20,8 @@ const Clustered = " WITHOUT ROWID"
 // Upsert returns a statement that inserts rowCount rows, with one parameter per value. The first keyLength columns are
 // the primary key. action ends the ON CONFLICT clause.
 //
-// After an error the caller must roll back the transaction. OR FAIL saves the journal that would undo the statement.
+// After an error the caller must roll back the transaction. OR FAIL avoids the statement journal, unless the statement
+// calls a function, for example to update an index on an expression.
 func Upsert(table string, columns []string, keyLength, rowCount int, action string) string {
 	row := "(?" + strings.Repeat(",?", len(columns)-1) + ")"
 	return fmt.Sprintf("INSERT OR FAIL INTO %s (%s) VALUES %s ON CONFLICT (%s) %s", table, strings.Join(columns, ","),
