@@ -49,7 +49,7 @@ SHORTENED := ./client ./dmn ./internal/engine ./internal/readmodel/search
 test-integration: export PATH := $(CURDIR)/bin/seaweedfs/bin:$(CURDIR)/bin/azurite/node_modules/.bin:$(PATH)
 test-integration: postgres test-servers ## Run the public clients, the built binary, multi-node and short crash tests (needs Node, Python, Java, Maven)
 	$(GO) test -tags integration -timeout 30m ./internal/cluster ./internal/postgres ./objectstore ./test/... $(SHORTENED)
-	$(GO) test -tags integration -run '^Test(Database|Cluster|Dashboard)' ./internal/cli/servercmd
+	$(GO) test -tags integration -run '^Test(Database|Cluster|Dashboard)' . ./internal/cli/servercmd
 	$(GO) -C tools test -tags integration -run TestInstallGuide ./release
 	@for program in node npm python3 java mvn weed azurite-blob; do \
 		command -v $$program >/dev/null || echo "SKIPPED: the tests that need $$program"; done

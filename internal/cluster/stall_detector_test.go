@@ -54,11 +54,17 @@ func TestDatabaseSearchNamesThePartitionsThatNoNodeCanProject(t *testing.T) {
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	check(t, f.nodes[0].Close())
 	only := f.startFaultyNode()
-	create(t, only, "one-task")
+	key := create(t, only, "one-task")
 	eventually(t, "a search names the partition", func() bool {
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 		defer cancel()
 		lag, ok := errors.AsType[*LagError](only.WaitVisible(ctx))
+		return ok && slices.Equal(lag.Partitions, []int32{1})
+	})
+	eventually(t, "a read by key names the partition", func() bool {
+		ctx, cancel := context.WithTimeout(t.Context(), DefaultLease+time.Second) // longer than the call to the leader
+		defer cancel()
+		lag, ok := errors.AsType[*LagError](only.WaitKeyVisible(ctx, key))
 		return ok && slices.Equal(lag.Partitions, []int32{1})
 	})
 	eventually(t, "the node reports the cause", func() bool {

@@ -46,6 +46,19 @@ func TestUpgradeStopsWaitingForABackupAndRetries(t *testing.T) {
 	sql.Exec("SELECT priority FROM tutti_reporting.user_tasks")
 }
 
+func TestUpgradeAtTheStartOfANodeCancelsAutovacuum(t *testing.T) {
+	url := pgtest.Start(t, "autovacuum_naptime=1s").URL()
+	pgtest.RunScript(t, url, MigrationScript())
+	sql := pgtest.Connect(t, url)
+	sql.Exec(`DELETE FROM tutti.schema_version; ALTER TABLE tutti.user_task DROP priority CASCADE;
+		ALTER TABLE tutti.user_task SET (autovacuum_vacuum_cost_delay = 100, autovacuum_vacuum_cost_limit = 1);
+		INSERT INTO tutti.user_task (key) SELECT generate_series(1, 100000)`) // vacuuming these takes minutes
+	sql.Await(`EXISTS (SELECT FROM pg_locks JOIN pg_stat_activity USING (pid)
+		WHERE relation = 'tutti.user_task'::regclass AND backend_type = 'autovacuum worker')`)
+	joinTestNode(t, url) // makes one attempt
+	sql.Exec("SELECT priority FROM tutti_reporting.user_tasks")
+}
+
 func TestPrintedScriptRefusesANewerSchema(t *testing.T) {
 	url := pgtest.URL(t)
 	node := joinTestNode(t, url)

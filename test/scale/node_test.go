@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -25,7 +26,7 @@ var httpClient = &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 25
 // node is a server process.
 type node struct {
 	*os.Process
-	api, management string
+	api, management, data string
 }
 
 // startDatabase returns the URL of a durable database.
@@ -37,7 +38,8 @@ func startDatabase(b *testing.B) string {
 // startNodes starts a balanced cluster with 13 partitions, or a single node if database is empty.
 func startNodes(b *testing.B, database string, count int) (nodes []node) {
 	for range count {
-		cmd := exec.Command(*binary, "serve", "--database", database, "--data", b.TempDir(), "--partitions", "13",
+		data := b.TempDir()
+		cmd := exec.Command(*binary, "serve", "--database", database, "--data", data, "--partitions", "13",
 			"--listen", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc", "off")
 		log, err := cmd.StderrPipe()
 		check(b, err)
@@ -50,7 +52,7 @@ func startNodes(b *testing.B, database string, count int) (nodes []node) {
 			}
 		}
 		addresses := ready.FindStringSubmatch(lines.Text())
-		nodes = append(nodes, node{Process: cmd.Process, management: addresses[1], api: addresses[2]})
+		nodes = append(nodes, node{Process: cmd.Process, management: addresses[1], api: addresses[2], data: data})
 		go printProblems(lines)
 	}
 	for nodes[0].post("/cluster/v2/rebalance", "{}") == http.StatusGatewayTimeout {
@@ -106,6 +108,18 @@ func (n node) usage(b *testing.B) usage {
 		writtenBytes: sum("write_bytes:"),
 		peakMB:       sum("VmHWM:") / 1024,
 	}
+}
+
+// storedBytes returns the size of the tables in the node's cache. It omits checkpoints, which are hard links.
+func (n node) storedBytes(b *testing.B) (total float64) {
+	tables, err := filepath.Glob(filepath.Join(n.data, "cache", "partition-*[0-9]", "*.sst"))
+	check(b, err)
+	for _, table := range tables {
+		if info, err := os.Stat(table); err == nil { // a compaction may have deleted it
+			total += float64(info.Size())
+		}
+	}
+	return total
 }
 
 func runTutti(b *testing.B, args ...string) {

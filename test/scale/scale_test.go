@@ -21,7 +21,7 @@ import (
 var (
 	duration = flag.Duration("scale.duration", 12*time.Second, "duration of each run of BenchmarkLoad")
 	scenario = flag.String("scale.scenario", "one-task", "scenario of tutti bench")
-	live     = flag.Int64("scale.live", 1_000_000, "running instances in BenchmarkLeaderChange")
+	live     = flag.Int64("scale.live", 1_000_000, "running instances in BenchmarkDisk and BenchmarkLeaderChange")
 )
 
 // BenchmarkLoad reports the cost of an instance with 32 connections per node. Zero nodes stands for a data directory.
@@ -65,12 +65,28 @@ func measureLoad(b *testing.B, nodes []node, databaseCPU func() time.Duration) {
 	b.ReportMetric(busiest.peakMB, "peak-MB")
 }
 
+// BenchmarkDisk reports the disk space of the fullest node, and the bytes that the busiest node has written, for the
+// same number of running instances on three and on six nodes.
+func BenchmarkDisk(b *testing.B) {
+	for _, count := range []int{3, 6} {
+		b.Run(fmt.Sprint("nodes=", count), func(b *testing.B) {
+			nodes := startNodes(b, startDatabase(b), count)
+			createInstances(b, nodes)
+			var stored, written float64
+			for _, n := range nodes {
+				stored, written = max(stored, n.storedBytes(b)), max(written, n.usage(b).writtenBytes)
+			}
+			b.ReportMetric(stored/1e6, "stored-MB")
+			b.ReportMetric(written/1e6, "written-MB")
+		})
+	}
+}
+
 // BenchmarkLeaderChange reports the longest time for which a partition acknowledges no command when one of three nodes
 // stops gracefully, and when one is killed.
 func BenchmarkLeaderChange(b *testing.B) {
 	database := startDatabase(b)
 	nodes := startNodes(b, database, 3)
-	runTutti(b, "deploy", "--address", nodes[0].api, "../../internal/cluster/testdata/one-task.bpmn")
 	createInstances(b, nodes)
 	b.ReportMetric(nodes[0].usage(b).peakMB, "peak-MB")
 	for _, signal := range []syscall.Signal{syscall.SIGTERM, syscall.SIGKILL} {
@@ -85,6 +101,7 @@ func BenchmarkLeaderChange(b *testing.B) {
 }
 
 func createInstances(b *testing.B, nodes []node) {
+	runTutti(b, "deploy", "--address", nodes[0].api, "../../internal/cluster/testdata/one-task.bpmn")
 	const body = `{"processDefinitionId":"one-task","variables":{"orderId":"A-17"}}`
 	var created atomic.Int64
 	var clients sync.WaitGroup

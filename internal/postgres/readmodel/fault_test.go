@@ -107,6 +107,14 @@ func TestWriteOnASilentConnectionIsRepeated(t *testing.T) {
 	n.expectUsage(1)
 }
 
+func TestStallExcludesTheTimeBeforeAnOutageEnded(t *testing.T) {
+	n, conn := stallInCommit(t, readmodeltest.URL(t))
+	defer conn.Close()
+	if total, afterOutage := n.StalledFor(time.Time{}), n.StalledFor(time.Now()); total <= 0 || afterOutage != 0 {
+		t.Errorf("stalled for %v in total and for %v after the outage, want more than 0 and 0", total, afterOutage)
+	}
+}
+
 func TestAttemptInProgressDoesNotCountAsAStall(t *testing.T) {
 	n, conn := stallInCommit(t, readmodeltest.URL(t))
 	before := n.StalledFor(time.Time{})
