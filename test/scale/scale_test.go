@@ -19,8 +19,9 @@ import (
 )
 
 var (
-	duration = flag.Duration("scale.duration", 12*time.Second, "duration of each run of BenchmarkLoad")
+	duration = flag.Duration("scale.duration", time.Minute, "duration of each run of BenchmarkLoad")
 	scenario = flag.String("scale.scenario", "one-task", "scenario of tutti bench")
+	backlog  = flag.Int("scale.backlog", 0, "maximum active instances in BenchmarkLoad; 0 for 16 per connection")
 	live     = flag.Int64("scale.live", 1_000_000, "running instances in BenchmarkDisk and BenchmarkLeaderChange")
 )
 
@@ -46,7 +47,7 @@ func measureLoad(b *testing.B, nodes []node, databaseCPU func() time.Duration) {
 	}
 	databaseBefore, startedAt := databaseCPU(), time.Now()
 	runTutti(b, "bench", "--scenario", *scenario, "--url", strings.Join(urls, ","), "--warmup", "1s",
-		"--duration", duration.String(), "--connections", fmt.Sprint(32*len(nodes)))
+		"--duration", duration.String(), "--connections", fmt.Sprint(32*len(nodes)), "--backlog", fmt.Sprint(*backlog))
 	elapsed := time.Since(startedAt)
 	var total, busiest usage
 	for i, n := range nodes {
