@@ -103,8 +103,12 @@ func (multiInstance) leave(tx *Tx, n *Node) ([]*bpmn.Flow, *Failure) {
 	return n.Element.Outgoing, nil
 }
 
+// terminate merges the buffered results, so that the history shows those of all completed iterations.
 func (multiInstance) terminate(tx *Tx, n *Node) bool {
 	dropRemainingItems(tx, n)
+	if n.Instance.BufferedOutputs > 0 && n.Model.parseErr == nil {
+		_ = tx.Variables.MergeOutputs(n) // an overwritten collection keeps its value
+	}
 	dropBufferedOutputs(tx, n)
 	return true
 }

@@ -44,3 +44,43 @@ start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=
 		t.Errorf("%d bytes were written of 4,000 results and %d of 500", written[4000], written[500])
 	}
 }
+
+func TestTerminationKeepsBufferedResultsInTheHistory(t *testing.T) {
+	xml, err := modelXML(`process p
+start s -> service a type=work each="=items" as=it collect=out value="=r" -> end e`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	tc := newTestCluster(1)
+	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
+		t.Fatal(err, rejection)
+	}
+	var jobs []int64
+	var collection string
+	tc.onRecord = func(r record.Record) {
+		switch r := r.(type) {
+		case *record.Job:
+			jobs = append(jobs, r.Key)
+		case *record.Variable:
+			if r.Name == "out" {
+				collection = string(r.Value)
+			}
+		}
+	}
+	tc.send(1, &engine.CreateInstance{
+		ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1` + strings.Repeat(",1", 299) + `]}`),
+	})
+	if err := tc.runUntilIdle(); err != nil {
+		t.Fatal(err)
+	}
+	for _, key := range jobs[:3] {
+		tc.send(1, &engine.CompleteJob{Key: key, Variables: []byte(`{"r":7}`)})
+	}
+	if _, err := tc.cancelAll(); err != nil {
+		t.Fatal(err)
+	}
+	if want := "[7,7,7" + strings.Repeat(",null", 297) + "]"; collection != want {
+		t.Errorf("the history has %.40s…, want %.40s…", collection, want)
+	}
+}
