@@ -98,6 +98,11 @@ func TestNodeWaitsForAUsableDatabase(t *testing.T) {
 	database.Stop()
 	f.launch(t, 0)
 	awaitUnready(t, "is unreachable", f.nodes...)
+	status, problem, err := f.nodes[0].process.call(http.MethodPost, "/v2/process-instances",
+		map[string]any{"processDefinitionId": "job"})
+	if status != http.StatusServiceUnavailable || !strings.Contains(fmt.Sprint(problem["detail"]), "is unreachable") {
+		t.Errorf("the starting node responds with %d %v, %v; want 503 with the cause", status, problem, err)
+	}
 	database.Restart()
 	awaitUnready(t, "too new for this program", f.nodes...)
 	f.sql = pgtest.Connect(t, database.URL())

@@ -46,6 +46,7 @@ func (s *server) serveGRPC(handler http.Handler, metrics prometheus.Registerer) 
 	}
 	s.grpc = grpc.NewServer(grpc.Options{
 		Handler:       handler,
+		IsStarting:    true,
 		TLS:           s.tls,
 		MaxMessage:    s.cfg.MaxBodySize,
 		MaxDeployment: s.cfg.MaxDeploymentSize,

@@ -155,7 +155,7 @@ type server struct {
 }
 
 // startServer opens the listeners first, so that a busy port fails before the data directory is touched. The management
-// endpoints serve probes while the cluster opens.
+// endpoints serve probes while the cluster opens, and the APIs respond with 503.
 func startServer(
 	ctx context.Context, build management.Build, cfg config.Config, level *slog.LevelVar,
 ) (_ *server, err error) {
@@ -207,6 +207,11 @@ func startServer(
 		})))
 		go s.serveHTTP(s.management, s.managementListener)
 	}
+	restGate, grpcGate := newStartupGate(&s.joinErr), newStartupGate(&s.joinErr)
+	s.api = management.NewServer(restGate)
+	s.api.TLSConfig = s.tls
+	go s.serveHTTP(s.api, s.apiListener)
+	s.serveGRPC(grpcGate, registry)
 	s.authEnabled = cfg.Auth == config.On || cfg.Auth == config.Auto && s.isExposed()
 	o := clusterOptions(cfg, build, s.apiListener.Addr().String())
 	o.Protected = s.authEnabled
@@ -239,12 +244,14 @@ func startServer(
 		return nil, err
 	}
 	routes := withExtraRoutes(cfg, handler, s.connectors, build)
-	s.api = management.NewServer(basepath.Handler(cfg.ContextPath, cfg.TrustedProxies, routes))
+	s.joinErr.Store(nil)
 	s.lifecycle.set(serving, cluster)
 	s.startBackupSchedule()
-	s.api.TLSConfig = s.tls
-	go s.serveHTTP(s.api, s.apiListener)
-	s.serveGRPC(handler, registry)
+	restGate.open(basepath.Handler(cfg.ContextPath, cfg.TrustedProxies, routes))
+	grpcGate.open(handler)
+	if s.grpc != nil {
+		s.grpc.MarkStarted()
+	}
 	return s, nil
 }
 
@@ -399,6 +406,12 @@ func (s *server) stop() error {
 
 // abortStart releases the listeners and background services after a failed start.
 func (s *server) abortStart() {
+	if s.api != nil {
+		_ = s.api.Close()
+	}
+	now, cancel := context.WithCancel(context.Background())
+	cancel()
+	<-s.stopGRPC(now)
 	if s.cluster != nil {
 		_ = s.cluster.Close(context.Background()) // the cause of the abort takes precedence
 	}

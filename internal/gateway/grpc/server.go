@@ -60,6 +60,8 @@ type Options struct {
 	Memory *memory.Budget
 	// ReceiveTimeout limits how long a client may take to send a message (default 30 s).
 	ReceiveTimeout time.Duration
+	// IsStarting makes health checks report NOT_SERVING until Server.MarkStarted is called.
+	IsStarting bool
 }
 
 // Server serves the gRPC API on a listener.
@@ -100,10 +102,16 @@ func NewServer(o Options) *Server {
 	}
 	s.inner.RegisterService(s.serviceDesc(o), gateway)
 	s.health.SetServingStatus(protocol.Gateway_ServiceDesc.ServiceName, grpc_health_v1.HealthCheckResponse_SERVING)
+	if o.IsStarting {
+		s.health.Shutdown() // reports NOT_SERVING until Resume
+	}
 	grpc_health_v1.RegisterHealthServer(s.inner, s.health)
 	reflection.Register(s.inner)
 	return s
 }
+
+// MarkStarted makes health checks report SERVING. See Options.IsStarting.
+func (s *Server) MarkStarted() { s.health.Resume() }
 
 // Serve accepts connections until Stop is called, and then returns nil.
 func (s *Server) Serve(at net.Listener) error {
