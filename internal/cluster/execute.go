@@ -58,6 +58,23 @@ func (c *Cluster) Execute(
 	if err := c.DatabaseErr(); err != nil {
 		return nil, unavailable(err)
 	}
+	response, err = c.route(ctx, caller, cmd)
+	return response, c.addDatabaseCause(err)
+}
+
+// addDatabaseCause extends the rejection for an unknown outcome if the database is unusable. The command's batch may
+// then still be waiting to commit, so the caller cannot check its result yet.
+func (c *Cluster) addDatabaseCause(err error) error {
+	if r, ok := errors.AsType[*engine.Rejection](err); ok && r.Code == engine.DeadlineExceeded {
+		if cause := c.DatabaseErr(); cause != nil {
+			return engine.Reject(r.Code, "%s Check it only after the node is ready again, because %v.", r.Message, cause)
+		}
+	}
+	return err
+}
+
+// route executes a command on the partitions that its route names.
+func (c *Cluster) route(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
 	switch route := commands.RouteOf(cmd); route.To {
 	case commands.AnyPartition:
 		return c.creations.nextPartition(c).Do(ctx, caller, cmd)

@@ -53,6 +53,8 @@ func (db *DB) Join(
 	})
 	if isLockConflict(err) { // wait here, because the caller's own retry delay is too short
 		service.Sleep(ctx, lockRetryDelay)
+		return nil, fmt.Errorf("another transaction in the database %s, such as a backup or a report, holds a lock that "+
+			"this node needs to upgrade the schema or to join: %w", db.name, err)
 	}
 	if err != nil {
 		return nil, db.explain(err)

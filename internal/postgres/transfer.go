@@ -40,7 +40,7 @@ func (t *transfer) reportPartition(n, total int32) {
 }
 
 func (t *transfer) reportRows(table string, rows int64) {
-	t.progress.Reportf("Copying the history", "%d rows of %s", rows, table)
+	t.progress.Reportf("Copying the history", "table %s, %d rows so far", table, rows)
 }
 
 func (t *transfer) reportDocuments(count int) { t.progress.Reportf("Copying documents", "%d", count) }

@@ -46,7 +46,7 @@ type byteCounter struct {
 
 func (b *byteCounter) Write(p []byte) (int, error) {
 	b.bytes += int64(len(p))
-	b.progress.Reportf(b.step, "%.1f MB", float64(b.bytes)/1e6)
+	b.progress.Reportf(b.step, "%.1f MB so far", float64(b.bytes)/1e6)
 	return len(p), b.ctx.Err()
 }
 

@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -49,12 +50,7 @@ func (a *API) awaitVisibility(
 	if err := wait(ctx); err != nil {
 		cancel()
 		if errors.Is(err, context.DeadlineExceeded) {
-			advice := "retry later"
-			if lag, ok := errors.AsType[*cluster.LagError](err); ok {
-				advice = lag.Error()
-			}
-			err = problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded,
-				"the read model did not catch up with acknowledged commands within %v; %s", a.options.RequestTimeout, advice)
+			err = a.visibilityTimeout(ctx, err)
 		} else if !errors.Is(err, context.Canceled) {
 			err = problemf(http.StatusServiceUnavailable, "UNAVAILABLE",
 				"the read model cannot be read: %v; retry when the server is available", err)
@@ -62,6 +58,20 @@ func (a *API) awaitVisibility(
 		return nil, nil, err
 	}
 	return ctx, cancel, nil
+}
+
+// visibilityTimeout returns the problem for a wait that has timed out with err. ctx is the context of the wait.
+func (a *API) visibilityTimeout(ctx context.Context, err error) error {
+	if !errors.Is(ctx.Err(), context.DeadlineExceeded) { // a call to the database has a shorter limit than the request
+		return problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded,
+			"the search cannot start: %v; retry later", cmp.Or(a.cluster.DatabaseErr(), err))
+	}
+	advice := "retry later"
+	if lag, ok := errors.AsType[*cluster.LagError](err); ok {
+		advice = lag.Error()
+	}
+	return problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded,
+		"the read model did not catch up with acknowledged commands within %v; %s", a.options.RequestTimeout, advice)
 }
 
 // runSearch waits for the read model, runs a search and converts the results.

@@ -51,7 +51,8 @@ func checkCache(dir string) error {
 		switch name := e.Name(); {
 		case name == "journal", name == "read.db":
 			return fmt.Errorf("--data %s holds the data of a server without a database, and --database would not use it. "+
-				"To move the data, make a backup and run tutti restore --database. Then start with an empty --data", dir)
+				"To move the data, run tutti restore --database URL with this directory. Then start with an empty --data",
+				dir)
 		case name != lockFile && name != "lost+found" && name != cacheMarker+".new" && !strings.HasPrefix(name, "."):
 			others = append(others, name)
 		}
