@@ -107,7 +107,7 @@ func (multiInstance) leave(tx *Tx, n *Node) ([]*bpmn.Flow, *Failure) {
 func (multiInstance) terminate(tx *Tx, n *Node) bool {
 	dropRemainingItems(tx, n)
 	if n.Instance.BufferedOutputs > 0 && n.Model.parseErr == nil {
-		_ = tx.Variables.MergeOutputs(n) // an overwritten collection keeps its value
+		_ = tx.Variables.MergeOutputs(n) // fails only if the collection was overwritten; the results are then dropped
 	}
 	dropBufferedOutputs(tx, n)
 	return true

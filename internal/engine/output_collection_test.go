@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -82,5 +83,50 @@ start s -> service a type=work each="=items" as=it collect=out value="=r" -> end
 	}
 	if want := "[7,7,7" + strings.Repeat(",null", 297) + "]"; collection != want {
 		t.Errorf("the history has %.40s…, want %.40s…", collection, want)
+	}
+}
+
+// A large body terminates its iterations in chunks. Those that remain must not react to the final merge.
+func TestTerminationTriggersNoEventInsideTheActivity(t *testing.T) {
+	xml, err := modelXML(`process p
+start s -> sub m each="=items" as=it collect=out value="=it" {
+  start ms -> service a type=work -> end me
+  boundary late on a when="=out[1] != null" -> end le
+} -> end e
+boundary stop on m signal=stop -> end se`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	tc := newTestCluster(1)
+	tc.skipChecks = true
+	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
+		t.Fatal(err, rejection)
+	}
+	tc.partition(1).engine.Tuning().ScanChunk = 2000 // lets the evaluation of conditions overtake the termination
+	var firstJob int64
+	passed := map[string]bool{}
+	tc.onRecord = func(r record.Record) {
+		switch r := r.(type) {
+		case *record.Job:
+			firstJob = cmp.Or(firstJob, r.Key)
+		case *record.ElementInstance:
+			passed[r.ElementID] = true
+		}
+	}
+	run := func(cmd engine.Command) {
+		tc.send(1, cmd)
+		if err := tc.runUntilIdle(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	run(&engine.CreateInstance{
+		ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1` + strings.Repeat(",1", 1999) + `]}`),
+	})
+	run(&engine.CompleteJob{Key: firstJob})
+	run(&engine.BroadcastSignal{Name: "stop", Tenant: engine.DefaultTenant})
+	if !passed["se"] || passed["late"] {
+		t.Errorf("the activity was interrupted: %t, want true; an event inside it occurred: %t, want false",
+			passed["se"], passed["late"])
 	}
 }

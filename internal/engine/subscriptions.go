@@ -168,12 +168,14 @@ func (ss *Subscriptions) CloseMatching(n *Node, matches func(*bpmn.Element) bool
 func (ss *Subscriptions) canTrigger(n *Node, element int32) bool {
 	el := n.Model.Process.Elements[element]
 	switch {
+	case ss.tx.Instances.isTerminationPending(n.Instance): // large scopes terminate their children in chunks
+		return false
 	case el == n.Element || el.AfterEventGateway:
-		return n.Instance.Stage == state.Work && !IsClosing(ss.tx.Instances.Parent(n))
+		return n.Instance.Stage == state.Work
 	case startsEventSubProcess(el):
 		return canStartEventSubProcess(n)
 	}
-	return n.Instance.Stage >= state.Work && n.Instance.Stage < state.Terminate && !IsClosing(ss.tx.Instances.Parent(n))
+	return n.Instance.Stage >= state.Work && n.Instance.Stage < state.Terminate
 }
 
 // trigger triggers a catch event of n with the payload vars. It reports whether n accepted the event.
