@@ -51,6 +51,11 @@ func (c *Cluster) startBatchSearches(keys []int64) {
 func (c *Cluster) Execute(
 	ctx context.Context, principal identity.Principal, cmd engine.Command,
 ) (response any, err error) {
+	defer func() {
+		if err != nil {
+			err = addDatabaseCause(err, c.DatabaseErr())
+		}
+	}()
 	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
 	if poll, ok := cmd.(*engine.ActivateJobs); ok {
 		return c.jobs.execute(ctx, caller, poll)
@@ -58,23 +63,6 @@ func (c *Cluster) Execute(
 	if err := c.DatabaseErr(); err != nil {
 		return nil, unavailable(err)
 	}
-	response, err = c.route(ctx, caller, cmd)
-	return response, c.addDatabaseCause(err)
-}
-
-// addDatabaseCause extends the rejection for an unknown outcome if the database is unusable. The command's batch may
-// then still be waiting to commit, so the caller cannot check its result yet.
-func (c *Cluster) addDatabaseCause(err error) error {
-	if r, ok := errors.AsType[*engine.Rejection](err); ok && r.Code == engine.DeadlineExceeded {
-		if cause := c.DatabaseErr(); cause != nil {
-			return engine.Reject(r.Code, "%s Check it only after the node is ready again, because %v.", r.Message, cause)
-		}
-	}
-	return err
-}
-
-// route executes a command on the partitions that its route names.
-func (c *Cluster) route(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
 	switch route := commands.RouteOf(cmd); route.To {
 	case commands.AnyPartition:
 		return c.creations.nextPartition(c).Do(ctx, caller, cmd)
@@ -92,6 +80,15 @@ func (c *Cluster) route(ctx context.Context, caller engine.Caller, cmd engine.Co
 		return c.changeGlobals(ctx, func() (any, error) { return c.executeOnAll(ctx, caller, cmd) })
 	}
 	return nil, fmt.Errorf("%T is an internal command and cannot be routed", cmd)
+}
+
+// addDatabaseCause appends the database's error, if there is one, to a DeadlineExceeded rejection. The command's batch
+// may still be waiting to commit, so the caller cannot check its result yet.
+func addDatabaseCause(err, cause error) error {
+	if r, ok := errors.AsType[*engine.Rejection](err); ok && r.Code == engine.DeadlineExceeded && cause != nil {
+		return engine.Reject(r.Code, "%s The result is not visible until the node is ready again: %v.", r.Message, cause)
+	}
+	return err
 }
 
 // changeGlobals calls execute, which may change the state that viewGlobals reads.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math/rand/v2"
@@ -19,6 +20,14 @@ type jobPoller struct {
 	empty    emptyQueues
 	hints    jobHints
 	next     atomic.Uint32 // round-robin counter for the first source to try
+
+	timeoutOverride time.Duration // replaces the default of activationTimeout in tests
+}
+
+// activationTimeout limits the wait for an activation to commit, for example while the database is read-only. It does
+// not limit the wait for jobs.
+func (jp *jobPoller) activationTimeout() time.Duration {
+	return cmp.Or(jp.timeoutOverride, 10*time.Second)
 }
 
 // overloadRetryTime limits how long a long poll retries backpressure rejections.
@@ -121,12 +130,23 @@ func (jp *jobPoller) awaitJobs(
 	}
 }
 
-// endWait unregisters a poll and returns any jobs that a partition was already activating for it.
+// endWait unregisters a poll and returns any jobs that a partition was already activating for it. If that
+// activation does not commit in time, its jobs are released later.
 func (jp *jobPoller) endWait(waiter *poll) *engine.Activated {
-	if jp.polls.unregister(waiter) {
-		if a := <-waiter.result; a.err == nil {
+	if isClaimed := jp.polls.unregister(waiter); !isClaimed {
+		return &engine.Activated{}
+	}
+	select {
+	case a := <-waiter.result:
+		if a.err == nil {
 			return a.jobs
 		}
+	case <-time.After(jp.activationTimeout()):
+		go func() { // ends at the latest when the partition stops
+			if a := <-waiter.result; a.err == nil {
+				jp.returnJobs(a.jobs.Jobs)
+			}
+		}()
 	}
 	return &engine.Activated{}
 }

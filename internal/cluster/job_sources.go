@@ -28,6 +28,8 @@ func (jp *jobPoller) activateNow(
 	if len(cmd.Tenants) == 0 { // a partition would treat an empty list as the default tenant
 		return &engine.Activated{}, nil
 	}
+	ctx, cancel := context.WithTimeout(ctx, jp.activationTimeout())
+	defer cancel()
 	turn := int(jp.next.Add(1) % (1 << 30))
 	sources := jp.localSources(turn)
 	if remote := jp.remoteSources(); len(remote) > 0 {

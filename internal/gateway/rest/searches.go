@@ -64,7 +64,7 @@ func (a *API) awaitVisibility(
 func (a *API) visibilityTimeout(ctx context.Context, err error) error {
 	if !errors.Is(ctx.Err(), context.DeadlineExceeded) { // a call to the database has a shorter limit than the request
 		return problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded,
-			"the search cannot start: %v; retry later", cmp.Or(a.cluster.DatabaseErr(), err))
+			"the read model cannot be read: %v; retry later", cmp.Or(a.cluster.DatabaseErr(), err))
 	}
 	advice := "retry later"
 	if lag, ok := errors.AsType[*cluster.LagError](err); ok {
