@@ -56,6 +56,9 @@ func (c *Cluster) joinWithRetry(ctx context.Context) error {
 			return nil
 		}
 		if ctx.Err() != nil || c.serving.Load() == nil && !errors.As(err, new(*cluster.JoinError)) {
+			if errors.Is(err, ctx.Err()) {
+				return err
+			}
 			return errors.Join(err, ctx.Err())
 		}
 		previous := c.joinErr.Swap(&err)

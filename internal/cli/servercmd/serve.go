@@ -207,7 +207,7 @@ func startServer(
 		})))
 		go s.serveHTTP(s.management, s.managementListener)
 	}
-	restGate, grpcGate := newStartupGate(&s.joinErr), newStartupGate(&s.joinErr)
+	restGate, grpcGate := newStartupGate(cfg, &s.joinErr), newStartupGate(cfg, &s.joinErr)
 	s.api = management.NewServer(restGate)
 	s.api.TLSConfig = s.tls
 	go s.serveHTTP(s.api, s.apiListener)

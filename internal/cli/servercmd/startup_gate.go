@@ -1,28 +1,35 @@
 package servercmd
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"sync/atomic"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
 )
 
-// maxStartupWait limits how long a request waits for a starting server. It is shorter than the timeouts of clients,
-// because a request must not be executed after its client has given up.
+// maxStartupWait limits how long a request waits for a starting server, so that it is not executed long after its
+// client has given up. A client with a shorter timeout can still have its request executed.
 const maxStartupWait = 2 * time.Second
 
 // startupGate is the handler of a listener that accepts requests before the cluster is open. Until open is called, a
 // request waits briefly and then gets 503.
 type startupGate struct {
 	joinErr *atomic.Pointer[error] // why the node cannot join its cluster; requests do not wait while it is set
+	reject  http.Handler
 	opened  chan struct{}
 	next    http.Handler // valid once opened is closed
 }
 
-func newStartupGate(joinErr *atomic.Pointer[error]) *startupGate {
-	return &startupGate{joinErr: joinErr, opened: make(chan struct{})}
+// newStartupGate returns a closed gate. Its rejections apply the same host and origin checks as the cluster's handler.
+func newStartupGate(cfg config.Config, joinErr *atomic.Pointer[error]) *startupGate {
+	g := &startupGate{joinErr: joinErr, opened: make(chan struct{})}
+	g.reject = rest.TrustProxies(cfg.TrustedProxies,
+		rest.AllowOrigins(cfg.CORSOrigins, rest.Protect(allowedHosts(cfg), http.HandlerFunc(g.writeUnavailable))))
+	return g
 }
 
 // open passes the waiting requests and all later ones to next.
@@ -32,30 +39,38 @@ func (g *startupGate) open(next http.Handler) {
 }
 
 func (g *startupGate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	select {
-	case <-g.opened:
-	default:
-		if cause := g.wait(r); cause != "" {
-			problem := rest.NewProblem(http.StatusServiceUnavailable, "UNAVAILABLE",
-				"Nothing was executed, because %s. Send the request again later.", cause)
-			problem.RetryAfter = time.Second
-			rest.WriteProblem(w, r, problem)
-			return
-		}
+	if g.waitUntilOpen(r.Context()) {
+		g.next.ServeHTTP(w, r)
+	} else {
+		g.reject.ServeHTTP(w, r)
 	}
-	g.next.ServeHTTP(w, r)
 }
 
-// wait returns "" once the gate is open, or the reason to reject the request.
-func (g *startupGate) wait(r *http.Request) string {
-	if err := g.joinErr.Load(); err != nil {
-		return fmt.Sprintf("the server cannot start yet: %v", *err)
+// waitUntilOpen reports whether the gate is open or opens in time.
+func (g *startupGate) waitUntilOpen(ctx context.Context) bool {
+	select {
+	case <-g.opened:
+		return true
+	default:
+	}
+	if g.joinErr.Load() != nil {
+		return false
 	}
 	select {
 	case <-g.opened:
-		return ""
-	case <-r.Context().Done():
+		return true
+	case <-ctx.Done():
 	case <-time.After(maxStartupWait):
 	}
-	return "the server is starting"
+	return false
+}
+
+func (g *startupGate) writeUnavailable(w http.ResponseWriter, r *http.Request) {
+	detail := "Nothing was executed, because the server is starting. Send the request again later."
+	if err := g.joinErr.Load(); err != nil {
+		detail += fmt.Sprintf(" Its last attempt to join the cluster failed: %v", *err)
+	}
+	problem := rest.NewProblem(http.StatusServiceUnavailable, "UNAVAILABLE", "%s", detail)
+	problem.RetryAfter = time.Second
+	rest.WriteProblem(w, r, problem)
 }
