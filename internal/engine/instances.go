@@ -206,8 +206,8 @@ func (is *Instances) forCommandDuringMigration(key int64) (*Node, *Rejection) {
 	return is.Node(key), nil
 }
 
-// isTerminationPending reports whether a scope around i is terminating its children, so that work completed in i would
-// be lost.
+// isTerminationPending reports whether the root or a scope around i is terminating its children. If so, i accepts no
+// completions or events.
 func (is *Instances) isTerminationPending(i *state.Instance) bool {
 	if root := is.Get(i.Root); root != nil && root.Stage == state.Terminate {
 		return true // covers called processes too

@@ -3,6 +3,7 @@ package grpc_test
 import (
 	"context"
 	"net"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -38,7 +39,10 @@ func open(t testing.TB, o tutti.Options) *testServer {
 	return openWith(t, o, gateway.Options{})
 }
 
-func openWith(t testing.TB, o tutti.Options, g gateway.Options) *testServer {
+// openWith is open with options for the gateway, and with middleware between the gateway and the REST API.
+func openWith(
+	t testing.TB, o tutti.Options, g gateway.Options, middleware ...func(http.Handler) http.Handler,
+) *testServer {
 	t.Helper()
 	cluster, err := servertest.Open(t, o)
 	if err != nil {
@@ -49,6 +53,9 @@ func openWith(t testing.TB, o tutti.Options, g gateway.Options) *testServer {
 		t.Fatal(err)
 	}
 	g.Handler = cluster.Handler()
+	for _, wrap := range middleware {
+		g.Handler = wrap(g.Handler)
+	}
 	server := gateway.NewServer(g)
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(at) }()

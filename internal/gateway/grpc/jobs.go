@@ -78,7 +78,8 @@ func (g *Gateway) StreamActivatedJobs(
 			}
 			return delivered, nil
 		})
-		if err != nil {
+		// The server releases the jobs of an activation that has timed out, so the stream can continue.
+		if err != nil && (status.Code(err) != codes.DeadlineExceeded || stream.Context().Err() != nil) {
 			return err
 		}
 		// The poll returned early because the limit on waiting polls is reached.

@@ -3,6 +3,8 @@ package grpc_test
 import (
 	"context"
 	"fmt"
+	"net/http"
+	"sync/atomic"
 	"testing"
 
 	"google.golang.org/grpc"
@@ -10,7 +12,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/tutti-io/tutti"
+	gateway "github.com/tutti-io/tutti/internal/gateway/grpc"
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
+	"github.com/tutti-io/tutti/internal/gateway/rest"
 )
 
 func TestPriorityLeaseAndBusinessID(t *testing.T) {
@@ -58,6 +62,28 @@ func TestPriorityLeaseAndBusinessID(t *testing.T) {
 	b := must[*protocol.TopologyResponse](t)(s.Topology(ctx, &protocol.TopologyRequest{})).Brokers[0]
 	if b.BrokerId != "0" {
 		t.Errorf("the broker is %v", b)
+	}
+}
+
+func TestStreamContinuesAfterAnActivationTimesOut(t *testing.T) {
+	var hasTimedOut atomic.Bool
+	s := openWith(t, tutti.Options{}, gateway.Options{}, func(next http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.URL.Path == "/v2/jobs/activation" && !hasTimedOut.Swap(true) {
+				rest.WriteProblem(w, r, rest.NewProblem(http.StatusGatewayTimeout, rest.TitleDeadlineExceeded, "injected"))
+				return
+			}
+			next.ServeHTTP(w, r)
+		})
+	})
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s.deploy("picking.bpmn")
+	instance := s.start("picking", "")
+	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ctx,
+		&protocol.StreamActivatedJobsRequest{Type: "take", Timeout: 60_000}))
+	if j := must[*protocol.ActivatedJob](t)(stream.Recv()); j.ProcessInstanceKey != instance || !hasTimedOut.Load() {
+		t.Errorf("got a job of instance %d, want one of %d after a timeout", j.ProcessInstanceKey, instance)
 	}
 }
 
