@@ -35,9 +35,7 @@ func TestDatabaseJobWakesAPollOnAnotherNode(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newSinglePartition(t, configure)
 			remote := f.start()
-			cmd := &engine.ActivateJobs{
-				Type: "work", Timeout: 600_000, Max: 1, Tenants: []string{engine.DefaultTenant}, Wait: 60_000,
-			}
+			cmd := workActivation(60_000)
 			var worker sync.WaitGroup
 			defer worker.Wait()
 			worker.Go(func() {

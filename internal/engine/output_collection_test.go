@@ -6,24 +6,17 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 func TestOutputCollectionWritesAreLinear(t *testing.T) {
-	xml, err := modelXML(`process p
-start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=r" -> end e`)
-	if err != nil {
-		t.Fatal(err)
-	}
+	const model = `process p
+start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=r" -> end e`
 	written := map[int]int{}
 	for _, n := range []int{500, 4000} {
 		tc := newTestCluster(1)
 		tc.skipChecks = true
-		if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil ||
-			rejection != nil {
-			t.Fatal(err, rejection)
-		}
+		deployText(t, tc, model)
 		tc.onRecord = func(r record.Record) {
 			if v, ok := r.(*record.Variable); ok && v.Name == "out" {
 				written[n] += len(v.Value)
@@ -47,16 +40,10 @@ start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=
 }
 
 func TestTerminationKeepsBufferedResultsInTheHistory(t *testing.T) {
-	xml, err := modelXML(`process p
-start s -> service a type=work each="=items" as=it collect=out value="=r" -> end e`)
-	if err != nil {
-		t.Fatal(err)
-	}
+	const model = `process p
+start s -> service a type=work each="=items" as=it collect=out value="=r" -> end e`
 	tc := newTestCluster(1)
-	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil ||
-		rejection != nil {
-		t.Fatal(err, rejection)
-	}
+	deployText(t, tc, model)
 	var jobs []int64
 	var collection string
 	tc.onRecord = func(r record.Record) {
@@ -88,21 +75,15 @@ start s -> service a type=work each="=items" as=it collect=out value="=r" -> end
 
 // A large body terminates its iterations in chunks. Those that remain must not react to the final merge.
 func TestTerminationTriggersNoEventInsideTheActivity(t *testing.T) {
-	xml, err := modelXML(`process p
+	const model = `process p
 start s -> sub m each="=items" as=it collect=out value="=it" {
   start ms -> service a type=work -> end me
   boundary late on a when="=out[1] != null" -> end le
 } -> end e
-boundary stop on m signal=stop -> end se`)
-	if err != nil {
-		t.Fatal(err)
-	}
+boundary stop on m signal=stop -> end se`
 	tc := newTestCluster(1)
 	tc.skipChecks = true
-	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil ||
-		rejection != nil {
-		t.Fatal(err, rejection)
-	}
+	deployText(t, tc, model)
 	tc.partition(1).engine.Tuning().ScanChunk = 2000 // lets the evaluation of conditions overtake the termination
 	var firstJob int64
 	passed := map[string]bool{}
