@@ -14,7 +14,7 @@ var layers = [][]string{
 	{"internal/diagnostic", "internal/dataexport"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog",
 		"internal/config", "internal/diagram", "internal/gateway/memory",
-		"internal/cluster/transport", "test/architecture", "examples"},
+		"internal/cluster/transport", "test/architecture", "test/conformance", "examples"},
 	{"internal/secret"},
 	{"internal/secretstore"},
 	{"bpmn", "dmn", "client", "internal/codectest", "internal/gateway/local", "internal/gateway/management"},
