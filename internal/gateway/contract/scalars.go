@@ -244,7 +244,12 @@ func (r *reader) timeOrEmpty() time.Time {
 		r.pos += 2
 		return time.Time{}
 	}
-	return r.time()
+	violations := len(r.invalid.Violations)
+	t := r.time()
+	if t.IsZero() && len(r.invalid.Violations) == violations { // typically the unset date of a client's language
+		r.violate(`must not be 0001-01-01T00:00:00Z: omit the field to keep the date, or send "" to clear it`)
+	}
+	return t
 }
 
 // parseTime reads RFC 3339, and the forms of ISO 8601 without seconds or with a four-digit offset that some clients

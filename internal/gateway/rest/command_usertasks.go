@@ -51,13 +51,14 @@ func (a *API) updateUserTask(ctx context.Context, in *contract.UpdateUserTaskInp
 	return err
 }
 
-// changedDate returns the date to set, "" to clear the date, or nil to keep it.
+// changedDate returns the date to set, "" to clear the date, or nil to keep it. Null keeps it.
 func changedDate(o contract.Opt[time.Time]) *string {
-	text := ""
-	if t, ok := o.Get(); ok && !t.IsZero() { // an empty string decodes to the zero time
-		text = t.Format(time.RFC3339Nano)
-	} else if o.IsAbsent() {
+	t, ok := o.Get()
+	switch {
+	case !ok:
 		return nil
+	case t.IsZero(): // an empty string decodes to the zero time
+		return new("")
 	}
-	return &text
+	return new(t.Format(time.RFC3339Nano))
 }

@@ -182,9 +182,13 @@ func TestUserTaskCommandsChangeTask(t *testing.T) {
 			`"candidateGroups":["law"]}}`,
 			`{"priority":60,"dueDate":"2031-01-01T00:00:00.000Z","followUpDate":null,"candidateUsers":["ada","bo"],` +
 				`"candidateGroups":["law"],"assignee":null,"state":"CREATED"}`},
-		{"PATCH", "", `{"changeset":{"dueDate":null,"candidateUsers":[],"followUpDate":"2031-01-01T00:00:00Z"}}`,
+		{"PATCH", "", `{"changeset":{"dueDate":null,"followUpDate":null,"candidateUsers":null,"candidateGroups":null,` +
+			`"priority":null},"action":"nothing"}`,
+			`{"priority":60,"dueDate":"2031-01-01T00:00:00.000Z","candidateUsers":["ada","bo"],"candidateGroups":["law"]}`},
+		{"PATCH", "", `{"changeset":{"dueDate":"","candidateUsers":[],"followUpDate":"2031-01-01T00:00:00Z"}}`,
 			`{"priority":60,"dueDate":null,"followUpDate":"2031-01-01T00:00:00.000Z","candidateUsers":[],` +
 				`"candidateGroups":["law"]}`},
+		{"PATCH", "", `{"changeset":{"priority":60,"followUpDate":null}}`, `{"followUpDate":"2031-01-01T00:00:00.000Z"}`},
 		{"PATCH", "", `{"action":"look"}`, `{"priority":60}`},
 		{"POST", "/assignment", `{"assignee":"ada"}`, `{"assignee":"ada"}`},
 		{"POST", "/assignment", `{"assignee":"bo"}`, `{"assignee":"bo"}`},
@@ -199,7 +203,8 @@ func TestUserTaskCommandsChangeTask(t *testing.T) {
 	}
 	runCases(t, s, nil, []requestCase{
 		{"audit log", "POST", "/user-tasks/" + task + "/audit-logs/search", `{"sort":[{"field":"timestamp"}]}`, 200,
-			`{"items":[{"operationType":"UPDATE"},{"operationType":"UPDATE"},{"operationType":"UPDATE"},{"operationType":"ASSIGN"},{"operationType":"ASSIGN"},` +
+			`{"items":[{"operationType":"UPDATE"},{"operationType":"UPDATE"},` +
+				`{"operationType":"UPDATE"},{"operationType":"UPDATE"},{"operationType":"UPDATE"},{"operationType":"ASSIGN"},{"operationType":"ASSIGN"},` +
 				`{"operationType":"UNASSIGN"},{"operationType":"UNASSIGN"},{"operationType":"ASSIGN"},{"operationType":"COMPLETE"}]}`},
 		{"the process completed", "GET", "/process-instances/" + instance, "", 200, `{"state":"COMPLETED"}`},
 		{"the variable is set", "POST", "/variables/search", `{"filter":{"processInstanceKey":"` + instance + `"}}`, 200,
