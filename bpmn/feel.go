@@ -1,6 +1,10 @@
 package bpmn
 
-import "github.com/tutti-io/tutti/feel"
+import (
+	"slices"
+
+	"github.com/tutti-io/tutti/feel"
+)
 
 // FEEL is a parsed expression.
 type FEEL = feel.Expression
@@ -17,13 +21,18 @@ func constantString(x *FEEL) (text, reason string) {
 	return text, ""
 }
 
-// variablesOf returns the variables that x reads, except the cluster variable namespace camunda.
-func variablesOf(x *FEEL) []string {
-	var out []string
-	for _, name := range x.Variables() {
-		if name != "camunda" {
-			out = append(out, name)
-		}
-	}
-	return out
+// missingVariables evaluates x without variables, and returns those that it tries to read, except the cluster variable
+// namespace camunda. FEEL.Variables would also list names that x defines itself.
+func missingVariables(x *FEEL) []string {
+	var read nameRecorder
+	_, _, _ = x.Evaluate(&read, &feel.Environment{Limits: feel.Limits{Steps: 10_000, Bytes: 1 << 20, Time: -1}})
+	return slices.DeleteFunc(read, func(name string) bool { return name == "camunda" })
+}
+
+// nameRecorder is a set of variables that is empty and records the names that are looked up.
+type nameRecorder []string
+
+func (r *nameRecorder) Lookup(name string) (feel.Value, bool) {
+	*r = append(*r, name)
+	return feel.Null, false
 }

@@ -103,7 +103,7 @@ func (pb *processBuilder) requireNoVariables(n *node, what string, x Expression)
 	if x.Parsed == nil {
 		return
 	}
-	for _, name := range variablesOf(x.Parsed) {
+	for _, name := range missingVariables(x.Parsed) {
 		pb.addf(n,
 			"%s is the expression '%s', which reads the variable '%s'; at a start event of a process there are no variables",
 			what, clip(x.Source), clip(name))

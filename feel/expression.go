@@ -88,9 +88,21 @@ func (e *Expression) Source() string { return e.source }
 
 // Constant returns the expression's value if it uses no variables, clock or randomness and causes no warning.
 func (e *Expression) Constant() (Value, bool) {
-	if len(e.names) > 0 || e.impure || e.unary {
+	if e.impure || e.unary {
 		return Null, false
 	}
-	v, warnings, err := e.Evaluate(nil, &Environment{Limits: Limits{Steps: 10_000, Bytes: 1 << 20, Time: -1}})
+	var vars unusedVariables // e.names may include names that the expression defines itself
+	v, warnings, err := e.Evaluate(&vars, &Environment{Limits: Limits{Steps: 10_000, Bytes: 1 << 20, Time: -1}})
+	if vars.wasRead {
+		return Null, false
+	}
 	return v, err == nil && len(warnings) == 0
+}
+
+// unusedVariables has no variables, and records whether one was looked up.
+type unusedVariables struct{ wasRead bool }
+
+func (u *unusedVariables) Lookup(string) (Value, bool) {
+	u.wasRead = true
+	return Null, false
 }
