@@ -113,6 +113,9 @@ func fireTimer(tx *Tx, key int64) {
 		return
 	}
 	tx.State.DeleteTimer(t)
+	if t.Instance == 0 {
+		tx.Subscriptions.countStartTimerFiring(t)
+	}
 	s := Step{Op: OpTimer, Key: t.Instance, Payload: t}
 	if i := tx.Instances.Get(t.Instance); i != nil {
 		tx.Scheduler.scheduleEvent(i, s)

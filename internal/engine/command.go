@@ -46,8 +46,9 @@ type Command interface {
 
 // DeferredReply is the result of a command whose response is sent by a later step.
 type DeferredReply struct {
-	Partial     any  // the part of the response that is already known
-	AuditsLater bool // the command may still be rejected, so it writes its own audit entry
+	Partial     any   // the part of the response that is already known
+	AuditsLater bool  // the command may still be rejected, so it is audited when its outcome is known
+	UserTask    int64 // the user task whose listeners decide the outcome, or 0
 }
 
 var deferred any = DeferredReply{}

@@ -209,7 +209,6 @@ func (c *SetVariables) Execute(tx *Tx, call Call) (any, *Rejection) {
 		return nil, rejectTaskState(t, "updated")
 	}
 	tr := &state.Transition{Target: t.UserTask, Variables: c.Variables, Local: c.Local, Request: call.Request}
-	tr.Target.Action = "" // do not repeat the action of the previous transition
 	return tx.UserTasks.beginTransition(n, t, bpmn.TaskUpdating, tr), nil
 }
 

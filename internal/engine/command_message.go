@@ -31,7 +31,7 @@ func (c *PublishMessage) Execute(tx *Tx, _ Call) (any, *Rejection) {
 			"The id can be reused after that message has expired.", c.ID, c.Name, c.CorrelationKey)
 	}
 	m := &state.Message{Key: tx.NewKey(), Name: c.Name, CorrelationKey: c.CorrelationKey, ID: c.ID, Tenant: tenant,
-		Variables: c.Variables, ExpiresAt: tx.now + c.TimeToLive, BusinessID: c.BusinessID}
+		Variables: c.Variables, PublishedAt: tx.now, ExpiresAt: tx.now + c.TimeToLive, BusinessID: c.BusinessID}
 	if c.TimeToLive > 0 {
 		tx.State.Messages.Put(m)
 		noteDueTime(tx, m.ExpiresAt)

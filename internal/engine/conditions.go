@@ -2,6 +2,7 @@ package engine
 
 import (
 	"math"
+	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -9,10 +10,14 @@ import (
 )
 
 // conditions evaluates conditional events: once on subscription, and again when a variable that they read changes.
-// Writing a variable only records the change; a later step evaluates the affected conditions in chunks.
+// A step or command only records its changes and subscriptions. Urgent steps then evaluate the conditions, in chunks,
+// and trigger the events before the process instance advances (scheduler_urgent.go).
 type conditions struct {
-	tx      *Tx
-	changes []ownedChangeSet // recorded by the current step or command
+	tx *Tx
+
+	// recorded by the current step or command
+	changes []ownedChangeSet
+	opened  []Step // first evaluations of new subscriptions
 }
 
 // variableChange records that a variable was created or updated in a scope.
@@ -28,6 +33,9 @@ type changeSet struct {
 	List    []variableChange
 	Until   int64 // element instances with higher keys evaluated their conditions after the changes
 	After   state.ConditionSub
+	// Subscribed lists the element instances that subscribed in the step that made the changes. Their first
+	// evaluation covers the changes.
+	Subscribed []int64
 }
 
 func (v *changeSet) Fields(c *codec.Codec) {
@@ -39,6 +47,7 @@ func (v *changeSet) Fields(c *codec.Codec) {
 	})
 	c.Int64(&v.Until)
 	c.Nested(v.After.Fields)
+	codec.Slice(c, &v.Subscribed, (*codec.Codec).Int64)
 }
 
 // recordChange records a variable change if a conditional event of the process instance may depend on it.
@@ -110,19 +119,26 @@ type ownedChangeSet struct {
 	set  *changeSet
 }
 
-// scheduleEvaluation schedules one step for each process instance that the last step or command changed.
+// scheduleEvaluation schedules a step for each process instance that the last step or command changed, and for each
+// subscription that it opened.
 func (cs *conditions) scheduleEvaluation() {
 	for _, c := range cs.changes {
 		if cs.tx.Suspensions.IsSuspended(c.set.Process) {
 			cs.tx.Suspensions.deferChanges(c.set)
 			continue
 		}
-		cs.tx.Schedule(c.root, Step{Op: OpCondition, Payload: c.set})
+		for _, s := range cs.opened {
+			c.set.Subscribed = append(c.set.Subscribed, s.Key)
+		}
+		cs.tx.Scheduler.scheduleUrgent(c.root, Step{Op: OpCondition, Payload: c.set})
 	}
-	cs.changes = cs.changes[:0]
+	for _, s := range cs.opened {
+		cs.tx.Scheduler.scheduleUrgent(s.Root, s)
+	}
+	cs.changes, cs.opened = cs.changes[:0], cs.opened[:0]
 }
 
-// subscribe subscribes n to a conditional event and schedules its first evaluation.
+// subscribe subscribes n to a conditional event and requests its first evaluation.
 func (cs *conditions) subscribe(n *Node, el *bpmn.Element) {
 	cs.tx.State.Subscriptions.PutCondition(&state.ConditionSub{
 		Process:  n.Instance.Process,
@@ -130,7 +146,8 @@ func (cs *conditions) subscribe(n *Node, el *bpmn.Element) {
 		Element:  int32(el.Index),
 	})
 	cs.adjustCount(n, +1)
-	cs.tx.Schedule(n.Instance.Root, Step{Op: OpCondition, Key: n.Instance.Key, Element: int32(el.Index)})
+	cs.opened = append(cs.opened,
+		Step{Op: OpCondition, Root: n.Instance.Root, Key: n.Instance.Key, Element: int32(el.Index)})
 }
 
 func (cs *conditions) adjustCount(n *Node, delta int32) {
@@ -144,14 +161,15 @@ func (cs *conditions) adjustCount(n *Node, delta int32) {
 func (cs *conditions) runStep(s *Step) {
 	if s.Key != 0 {
 		if n := cs.tx.Instances.Node(s.Key); n != nil && cs.isTrue(n, s.Element) {
-			cs.tx.Subscriptions.trigger(n, s.Element, nil)
+			cs.trigger(n, s.Element)
 		}
 		return
 	}
 	cs.evaluateAffected(PayloadOf[changeSet](s))
 }
 
-// evaluateAffected evaluates the next chunk of conditions that depend on the changes.
+// evaluateAffected evaluates the next chunk of conditions that depend on the changes, and triggers those that are true.
+// Older element instances come first, so a scope is interrupted before the events inside it can trigger.
 func (cs *conditions) evaluateAffected(v *changeSet) {
 	changed := map[variableChange]bool{}
 	oldest := int64(math.MaxInt64) // instances that see a variable are never older than its scope
@@ -169,17 +187,29 @@ func (cs *conditions) evaluateAffected(v *changeSet) {
 		}
 		v.After = *sub
 		n := cs.tx.Instances.Node(sub.Instance)
-		if n != nil && n.Instance.Stage == state.Work && cs.isAffected(n, n.Model.Process.Elements[sub.Element].Condition,
-			changed) && cs.isTrue(n, sub.Element) {
-			cs.tx.Schedule(n.Instance.Root, Step{Op: OpEvent, Key: sub.Instance, Element: sub.Element})
+		if n != nil && n.Instance.Stage == state.Work && !slices.Contains(v.Subscribed, sub.Instance) &&
+			cs.isAffected(n, n.Model.Process.Elements[sub.Element].Condition, changed) && cs.isTrue(n, sub.Element) {
+			cs.trigger(n, sub.Element)
 		}
 		if cs.tx.Expressions.budget != nil && cs.tx.Expressions.budget.Spent() >= expensiveThreshold {
-			cs.tx.Schedule(cs.tx.Scheduler.currentOwner, Step{Op: OpCondition, Payload: v})
+			cs.tx.Scheduler.continueUrgently(Step{Op: OpCondition, Payload: v})
 			return
 		}
 	}
 	if len(subs) == cs.tx.engine.tuning.ScanChunk {
-		cs.tx.Schedule(cs.tx.Scheduler.currentOwner, Step{Op: OpCondition, Payload: v})
+		cs.tx.Scheduler.continueUrgently(Step{Op: OpCondition, Payload: v})
+	}
+}
+
+// trigger triggers a conditional event of n without writing a variable, so that all conditions that depend on a change
+// see the same values. A catch event may have output mappings, and therefore completes in a later step.
+func (cs *conditions) trigger(n *Node, element int32) {
+	switch {
+	case int(element) != n.Element.Index:
+		cs.tx.Subscriptions.trigger(n, element, nil)
+	case cs.tx.Subscriptions.canTrigger(n, element):
+		cs.tx.Subscriptions.closeAll(n)
+		cs.tx.Schedule(n.Instance.Root, Step{Op: opComplete, Key: n.Instance.Key})
 	}
 }
 

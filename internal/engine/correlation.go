@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"maps"
 
 	"github.com/tutti-io/tutti/bpmn"
@@ -16,20 +17,21 @@ import (
 //	openSubscription ──────────────────────► look for a buffered message
 //	                 ◄────────────────────── delivery
 //	deliveryAccepted or deliveryRejected ──► close, or try the next message or subscription
-//	closeSubscription ─────────────────────► delete the subscription
+//	closeSubscription ─────────────────────► delete the subscription, and free a message that is in flight
 //
 // A message is correlated at most once per process id. The message's partition chooses the instance.
+// backlog.go explains how buffered messages for several subscriptions keep their order.
 
 // partitionOf returns the partition of a correlation key.
 func (ss *Subscriptions) partitionOf(correlationKey string) int32 {
 	return ss.tx.Routing().CorrelationPartition(correlationKey)
 }
 
-// openMessage subscribes n to a message.
-func (ss *Subscriptions) openMessage(n *Node, c *EventSpec, businessID string) {
+// openMessage subscribes n to a message. backlog may be 0.
+func (ss *Subscriptions) openMessage(n *Node, c *EventSpec, businessID string, backlog int64) {
 	ss.openWithNewKey(n, &state.ProcessSub{Instance: n.Instance.Key, Element: int32(c.el.Index), Name: c.name,
 		CorrelationKey: c.key, Partition: ss.partitionOf(c.key), Interrupting: TriggersOnce(n.Element, c.el),
-		BusinessID: businessID})
+		BusinessID: businessID, Backlog: backlog})
 }
 
 // openWithNewKey opens a new or closed message subscription of n on both partitions.
@@ -41,6 +43,9 @@ func (ss *Subscriptions) openWithNewKey(n *Node, s *state.ProcessSub) {
 	}
 	ss.tx.State.Subscriptions.PutProcessSub(s)
 	ss.Emit(n, s, "CREATED")
+	if s.Backlog != 0 {
+		ss.tx.backlogs.await(s.Backlog)
+	}
 	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &openSubscription{
 		state.MessageSub{
 			Key:            s.Key,
@@ -56,6 +61,7 @@ func (ss *Subscriptions) openWithNewKey(n *Node, s *state.ProcessSub) {
 			BusinessID:     s.BusinessID,
 			After:          after,
 			Moved:          s.Moved,
+			Backlog:        s.Backlog,
 		},
 	})
 }
@@ -82,19 +88,36 @@ func (m *openSubscription) Handle(tx *Tx, from int32) {
 	s := m.MessageSub
 	s.Partition, s.After = from, max(s.After, tx.engine.correlatedUpTo[s.Target()])
 	tx.State.Subscriptions.PutMessage(&s)
-	deliverBuffered(tx, &s)
+	sendNext(tx, from, m.Backlog, nextBuffered(tx, &s))
 }
 
-// deliverBuffered delivers the oldest buffered message that has not been correlated to the process of s.
-func deliverBuffered(tx *Tx, s *state.MessageSub) {
+// nextBuffered begins the delivery of the oldest buffered message that has not been correlated to the process of s. It
+// returns nil if there is none.
+func nextBuffered(tx *Tx, s *state.MessageSub) *delivery {
 	if m := oldestBuffered(tx, s.Tenant, s.Name, s.CorrelationKey, s.ProcessID, s.After, s.Accepts); m != nil {
-		deliverMessage(tx, s, m, 0)
+		return beginDelivery(tx, s, m, 0)
+	}
+	return nil
+}
+
+// sendNext sends a subscription's next delivery, which may be nil, to the instance's partition. A backlog other than 0
+// gets a reply in any case.
+func sendNext(tx *Tx, to int32, backlog int64, next *delivery) {
+	switch {
+	case backlog != 0:
+		tx.Send(to, &backlogReply{backlog, *cmp.Or(next, &delivery{})})
+	case next != nil:
+		tx.Send(to, next)
 	}
 }
 
-// deliverMessage sends m to the subscribed instance. The subscription gets no other message until the instance
-// responds.
+// deliverMessage sends m to the subscribed instance.
 func deliverMessage(tx *Tx, s *state.MessageSub, m *state.Message, request uint64) {
+	tx.Send(s.Partition, beginDelivery(tx, s, m, request))
+}
+
+// beginDelivery returns the delivery of m to s. The subscription gets no other message until the instance responds.
+func beginDelivery(tx *Tx, s *state.MessageSub, m *state.Message, request uint64) *delivery {
 	markCorrelated(tx, m, s.ProcessID)
 	s.After = max(s.After, m.Key) // an idle subscription has already received all older messages
 	if !s.Moved {
@@ -103,13 +126,14 @@ func deliverMessage(tx *Tx, s *state.MessageSub, m *state.Message, request uint6
 	}
 	s.Message, s.Request, s.MessageVars, s.ByBusinessID = m.Key, request, m.Variables, m.BusinessID != ""
 	tx.State.Subscriptions.PutMessage(s)
-	tx.Send(s.Partition, &delivery{
-		Key:       s.Key,
-		Instance:  s.Instance,
-		Element:   s.Element,
-		Message:   m.Key,
-		Variables: m.Variables,
-	})
+	return &delivery{
+		Key:         s.Key,
+		Instance:    s.Instance,
+		Element:     s.Element,
+		Message:     m.Key,
+		Variables:   m.Variables,
+		PublishedAt: cmp.Or(m.PublishedAt, tx.now),
+	}
 }
 
 // markCorrelated records that m was correlated to a process. Unbuffered messages need no such record.
@@ -130,9 +154,8 @@ func (m *closeSubscription) Handle(tx *Tx, _ int32) {
 	if s == nil {
 		return
 	}
-	if s.Message != 0 { // a delivery is in flight; its response deletes the subscription
-		s.Closed = true
-		tx.State.Subscriptions.PutMessage(s)
+	if s.Message != 0 { // an acceptance would have arrived before this message, so the instance will reject the delivery
+		abandonDelivery(tx, s)
 		return
 	}
 	tx.State.Subscriptions.DeleteMessage(s)
@@ -145,6 +168,9 @@ type delivery struct {
 	Element   int32
 	Message   int64
 	Variables []byte
+
+	PublishedAt int64 // Unix milliseconds
+	Backlog     int64 // backlog that has released the delivery, or 0
 }
 
 func (*delivery) Kind() byte { return kindDelivery }
@@ -155,12 +181,14 @@ func (m *delivery) Fields(c *codec.Codec) {
 	c.Int32(&m.Element)
 	c.Int64(&m.Message)
 	c.Bytes(&m.Variables)
+	c.Int64(&m.PublishedAt)
+	c.Int64(&m.Backlog)
 }
 
 func (m *delivery) receiver() int64 { return m.Instance }
 
 func (m *delivery) reject(tx *Tx, from int32) {
-	tx.Send(from, &deliveryRejected{Key: m.Key, Message: m.Message})
+	tx.Send(from, &deliveryRejected{Key: m.Key, Message: m.Message, Backlog: m.Backlog})
 }
 
 // forDelivery returns the subscription that m targets, or nil. It updates m.Element if a migration has changed it.
@@ -185,6 +213,10 @@ func (m *delivery) Handle(tx *Tx, from int32) {
 		m.reject(tx, from)
 		return
 	}
+	if m.Backlog == 0 && tx.backlogs.hold(s.Backlog, m, from) { // older messages may still be on their way
+		return
+	}
+	from = s.Partition // the subscription may have been moved while the delivery was held
 	process := n.Instance.Process
 	correlation := &record.Correlation{
 		SubscriptionKey: s.Key,
@@ -218,7 +250,8 @@ func (m *delivery) Handle(tx *Tx, from int32) {
 		tx.State.Subscriptions.PutProcessSub(s)
 	}
 	tx.Subscriptions.Emit(n, s, "CORRELATED")
-	tx.Send(from, &deliveryAccepted{Key: m.Key, Message: m.Message, Process: process, Open: !s.Interrupting})
+	tx.Send(from, &deliveryAccepted{Key: m.Key, Message: m.Message, Process: process, Open: !s.Interrupting,
+		Backlog: m.Backlog})
 	tx.Subscriptions.trigger(n, m.Element, m.Variables)
 }
 
@@ -227,7 +260,8 @@ type deliveryAccepted struct {
 	Key     int64
 	Message int64
 	Process int64
-	Open    bool // the subscription stays open for further messages
+	Open    bool  // the subscription stays open for further messages
+	Backlog int64 // backlog that awaits a reply, or 0
 }
 
 func (*deliveryAccepted) Kind() byte { return kindDeliveryAccepted }
@@ -237,44 +271,56 @@ func (m *deliveryAccepted) Fields(c *codec.Codec) {
 	c.Int64(&m.Message)
 	c.Int64(&m.Process)
 	c.Bool(&m.Open)
+	c.Int64(&m.Backlog)
 }
 
-func (m *deliveryAccepted) Handle(tx *Tx, _ int32) {
-	s := tx.State.Subscriptions.Message(m.Key)
-	if s == nil {
-		return
+func (m *deliveryAccepted) Handle(tx *Tx, from int32) {
+	var next *delivery
+	if s := tx.State.Subscriptions.Message(m.Key); s != nil {
+		tx.Reply(s.Request, &Correlated{Message: m.Message, ProcessInstance: m.Process, Tenant: s.Tenant}, nil)
+		if m.Open {
+			s.Message, s.Request, s.MessageVars = 0, 0, nil
+			tx.State.Subscriptions.PutMessage(s)
+			next = nextBuffered(tx, s)
+		} else {
+			tx.State.Subscriptions.DeleteMessage(s)
+		}
 	}
-	tx.Reply(s.Request, &Correlated{Message: m.Message, ProcessInstance: m.Process, Tenant: s.Tenant}, nil)
-	if !m.Open || s.Closed {
-		tx.State.Subscriptions.DeleteMessage(s)
-		return
-	}
-	s.Message, s.Request, s.MessageVars = 0, 0, nil
-	tx.State.Subscriptions.PutMessage(s)
-	deliverBuffered(tx, s)
+	sendNext(tx, from, m.Backlog, next)
 }
 
 // deliveryRejected reports that the instance no longer waits for the message.
-type deliveryRejected struct{ Key, Message int64 }
+type deliveryRejected struct {
+	Key, Message int64
+	Backlog      int64 // backlog that awaits a reply, or 0
+}
 
 func (*deliveryRejected) Kind() byte { return kindDeliveryRejected }
 
-func (m *deliveryRejected) Fields(c *codec.Codec) { c.Int64(&m.Key); c.Int64(&m.Message) }
+func (m *deliveryRejected) Fields(c *codec.Codec) {
+	c.Int64(&m.Key)
+	c.Int64(&m.Message)
+	c.Int64(&m.Backlog)
+}
 
-func (m *deliveryRejected) Handle(tx *Tx, _ int32) {
-	s := tx.State.Subscriptions.Message(m.Key)
-	if s == nil {
-		return
+func (m *deliveryRejected) Handle(tx *Tx, from int32) {
+	if s := tx.State.Subscriptions.Message(m.Key); s != nil {
+		abandonDelivery(tx, s)
 	}
+	sendNext(tx, from, m.Backlog, nil)
+}
+
+// abandonDelivery deletes s and offers the message that is in flight to another subscription of the same process.
+func abandonDelivery(tx *Tx, s *state.MessageSub) {
 	tx.State.Subscriptions.DeleteMessage(s)
-	tx.State.Messages.UnmarkCorrelated(m.Message, s.ProcessID)
+	tx.State.Messages.UnmarkCorrelated(s.Message, s.ProcessID)
 	maps.DeleteFunc(tx.engine.correlatedUpTo, func(t state.CorrelationTarget, _ int64) bool {
 		return t.CorrelationKey == s.CorrelationKey && t.Name == s.Name // for every business id
 	})
-	message := tx.State.Messages.Get(m.Message)
+	message := tx.State.Messages.Get(s.Message)
 	if message == nil { // not buffered: rebuild it for the other subscriptions
 		message = &state.Message{
-			Key:            m.Message,
+			Key:            s.Message,
 			Name:           s.Name,
 			CorrelationKey: s.CorrelationKey,
 			Tenant:         s.Tenant,

@@ -135,7 +135,7 @@ func onCalledInstanceEnded(tx *Tx, child *Node, p *state.Process, finalState str
 	case finalState == stateCompleted:
 		n.Instance.Payload, n.Instance.Inherited = child.Instance.Payload, child.Instance.Inherited
 		tx.Schedule(n.Instance.Root, Step{Op: opComplete, Key: n.Instance.Key})
-	default: // a modification emptied the child, so the call activity is terminated too
+	default: // a modification emptied the child, or it threw an event that its suspended parent will catch
 		tx.Lifecycle.CountModification(n)
 		tx.Schedule(n.Instance.Root, Step{Op: OpTerminate, Key: n.Instance.Key, Loop: child.terminationFlag()})
 	}

@@ -96,7 +96,7 @@ func (ut *UserTasks) Prepare(n *Node) (*state.UserTask, *Failure) {
 		t.Headers = append(t.Headers, record.Header{Name: h.Key, Value: h.Value})
 	}
 	var f *Failure
-	if t.Assignee, f = ut.tx.Expressions.evaluateString(def.Assignee, vars); f != nil {
+	if t.Assignee, f = ut.tx.Expressions.evaluateOptionalString(def.Assignee, vars); f != nil {
 		return nil, f
 	}
 	if t.CandidateGroups, f = ut.tx.Expressions.evaluateStrings(def.CandidateGroups, vars); f != nil {

@@ -39,12 +39,7 @@ func (c *ThrowError) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, nil
 	}
 	tx.Jobs.finish(n, j, jobErrorThrown)
-	tx.Schedule(host.Instance.Root, Step{
-		Op:      OpEvent,
-		Key:     host.Instance.Key,
-		Element: int32(catcher.Index),
-		Data:    c.Variables,
-	})
+	scheduleCatch(tx, n, host, catcher, c.Variables)
 	return nil, nil
 }
 
@@ -58,8 +53,19 @@ func throwEndEventError(tx *Tx, n *Node) (bool, *Failure) {
 	if catcher == nil {
 		return false, unhandledErrorFailure(code, "", known, 0)
 	}
-	tx.Schedule(host.Instance.Root, Step{Op: OpEvent, Key: host.Instance.Key, Element: int32(catcher.Index)})
+	scheduleCatch(tx, n, host, catcher, nil)
 	return true, nil
+}
+
+// scheduleCatch schedules the trigger of the event catcher of host, for an error or escalation that thrower has thrown.
+// If the event interrupts a call activity, the step names the called process instance, so that it can be terminated
+// while the process instance of host is suspended.
+func scheduleCatch(tx *Tx, thrower, host *Node, catcher *bpmn.Element, vars []byte) {
+	s := Step{Op: OpEvent, Key: host.Instance.Key, Element: int32(catcher.Index), Data: vars}
+	for p := thrower.Instance.Process; catcher.Interrupting && p != host.Instance.Process; {
+		s.At, p = p, tx.Instances.Process(p).Parent
+	}
+	tx.Schedule(host.Instance.Root, s)
 }
 
 // findCatchEvent searches from n upwards, across call activities, for the event that catches an error or escalation.
@@ -142,6 +148,6 @@ func throwEscalation(tx *Tx, n *Node) (ends bool, f *Failure) {
 	if catcher == nil {
 		return false, nil
 	}
-	tx.Schedule(host.Instance.Root, Step{Op: OpEvent, Key: host.Instance.Key, Element: int32(catcher.Index)})
+	scheduleCatch(tx, n, host, catcher, nil)
 	return catcher.Interrupting, nil
 }

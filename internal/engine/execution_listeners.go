@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"slices"
+
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -26,8 +28,8 @@ var listenerEvents = map[bpmn.ListenerEvent]string{
 
 const eventCancel = "CANCEL"
 
-// listenerStage returns the stage in which the listeners of an event run.
-func listenerStage(event bpmn.ListenerEvent) state.Stage {
+// ListenerStage returns the stage in which the listeners of an event run.
+func ListenerStage(event bpmn.ListenerEvent) state.Stage {
 	switch event {
 	case bpmn.ListenerEnd:
 		return state.EndListeners
@@ -83,7 +85,7 @@ func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
 	before := n.Instance.Listener
 	for i := range n.Element.Listeners {
 		l := &n.Element.Listeners[i]
-		if listenerStage(l.Event) != n.Instance.Stage {
+		if ListenerStage(l.Event) != n.Instance.Stage || slices.Contains(n.Instance.MigratedListeners, int32(i)) {
 			continue
 		}
 		if before--; before >= 0 {
@@ -91,16 +93,17 @@ func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
 		}
 		j, f := tx.Jobs.prepare(n, &bpmn.Job{Type: l.Type, Retries: l.Retries, Headers: l.Headers})
 		if f != nil {
-			n.Instance.Listener = 0
+			n.Instance.Listener, n.Instance.MigratedListeners = 0, nil
 			tx.Instances.MarkDirty(n.Instance)
 			return false, f
 		}
-		j.JobKind, j.ListenerEvent, j.ListenerIndex = kindExecutionJob, listenerEvents[l.Event], n.Instance.Listener
+		j.JobKind, j.ListenerEvent, j.ListenerIndex = kindExecutionJob, listenerEvents[l.Event],
+			n.Instance.Listener+int32(len(n.Instance.MigratedListeners))
 		j.Headers = mergeHeaders(elementHeaders(n.Element), j.Headers)
 		tx.Jobs.create(n, j)
 		return true, nil
 	}
-	n.Instance.Listener = 0
+	n.Instance.Listener, n.Instance.MigratedListeners = 0, nil
 	tx.Instances.MarkDirty(n.Instance)
 	return false, nil
 }

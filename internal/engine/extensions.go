@@ -7,6 +7,9 @@ import "github.com/tutti-io/tutti/internal/engine/state"
 type Extensions struct {
 	// Execute authorizes, executes and audits a command.
 	Execute func(tx *Tx, cmd Command, call Call) (any, *Rejection)
+	// AuditTransition audits the command that began a user task transition, once the listeners have decided its
+	// outcome. Variables with keys above lastKey were created by the transition.
+	AuditTransition func(tx *Tx, tr *state.Transition, lastKey int64, rejection *Rejection)
 	// NewMessage returns an empty message of a kind that this package does not define, or nil.
 	NewMessage func(kind byte) PartitionMessage
 

@@ -32,6 +32,7 @@ type stateSnapshot struct {
 	waits       map[int64]bool // instances subscribed to their own event
 	stopped     map[int64]bool // root process instances
 	suspended   map[int64]bool // process instances
+	backlogs    map[int64]*state.Backlog
 	deferred    map[int64]bool // element instances with a deferred or queued step
 }
 
@@ -52,6 +53,7 @@ func takeSnapshot(p *testPartition) *stateSnapshot {
 		due:         map[state.Due]bool{},
 		waits:       map[int64]bool{},
 		suspended:   map[int64]bool{},
+		backlogs:    map[int64]*state.Backlog{},
 		deferred:    map[int64]bool{},
 		stopped:     map[int64]bool{},
 	}
@@ -87,6 +89,8 @@ func takeSnapshot(p *testPartition) *stateSnapshot {
 			s.resting[e.Number(0)] += v.Tokens
 			at := joinID{e.Number(0), int32(e.Number(1))}
 			s.joins[at] = append(s.joins[at], int32(e.Number(2)))
+		case *state.Backlog:
+			s.backlogs[e.Number(0)] = v
 		case *state.Suspension:
 			s.suspended[e.Number(0)] = v.IsSuspended
 		case *state.Blob:
@@ -321,6 +325,11 @@ func (s *stateSnapshot) checkSuspensions(report func(string, ...any)) {
 	for key, j := range s.jobs {
 		if s.suspended[j.ProcessInstance] && s.activatable[key] && !s.stopped[j.RootInstance] {
 			report("job %d of a suspended instance is activatable", key)
+		}
+	}
+	for key, b := range s.backlogs {
+		if _, hasSuspension := s.suspended[key]; b.Awaited != 0 || !hasSuspension {
+			report("backlog %d is stuck, with %d outstanding replies", key, b.Awaited)
 		}
 	}
 	for key, isSuspended := range s.suspended {

@@ -126,8 +126,12 @@ func (lc *Lifecycle) begin(n *Node) (waits bool, f *Failure) {
 func (lc *Lifecycle) canComplete(n *Node) bool {
 	k := kindOf(n.Element)
 	return n.Instance.Stage == state.Work && !(k.isScope && (n.Instance.Tokens > 0 || n.Instance.Remaining > 0)) &&
-		(k.isDone == nil || k.isDone(n)) &&
-		(n.Instance.Scope == 0 || !IsClosing(lc.tx.Instances.Parent(n))) // otherwise its scope is about to terminate it
+		(k.isDone == nil || k.isDone(n)) && !lc.awaitsTermination(n)
+}
+
+// awaitsTermination reports whether a scope around n is about to terminate it.
+func (lc *Lifecycle) awaitsTermination(n *Node) bool {
+	return n.Instance.Scope != 0 && lc.isInterrupted(lc.tx.Instances.Parent(n))
 }
 
 // complete runs the stages that follow the work of n.
@@ -203,7 +207,7 @@ func (lc *Lifecycle) terminate(n *Node) {
 	}
 	lc.enterStage(n, state.Terminate)
 	if n.Instance.Scope == 0 {
-		n.Instance.Listener = 0
+		n.Instance.Listener, n.Instance.MigratedListeners = 0, nil
 		lc.tx.Suspensions.lift(n)
 	}
 	if n.Instance.Draining { // cancel the pending start of an interrupting event sub-process

@@ -27,8 +27,8 @@ import (
 var matrixActivities = []matrixFragment{
 	{"service", `service a type="GUARD \"work\"" ATTRS`},
 	{"send", `send a type="GUARD \"work\"" ATTRS`},
-	{"user", `user a assignee="GUARD \"ann\"" ATTRS`},
-	{"userJob", `user a job assignee="GUARD \"ann\"" ATTRS`},
+	{"user", `user a groups="GUARD [\"clerks\"]" ATTRS`},
+	{"userJob", `user a job groups="GUARD [\"clerks\"]" ATTRS`},
 	{"script", `script a expr="=item * 10 + assert(offset, offset != null) + bonus" result=OUT ATTRS`},
 	{"rule", `rule a decision="GUARD \"calculate\"" result=OUT ATTRS`},
 	{"receive", `receive a message=answer key="GUARD item" ATTRS`},

@@ -56,6 +56,7 @@ const (
 	kindStartLockRelease  = 40
 	kindPartitionSeed     = 41
 	kindRoutingChange     = 42
+	kindBacklogReply      = 43
 )
 
 // newPartitionMessage returns an empty message of a kind that this package handles, or nil.
@@ -71,6 +72,8 @@ func newPartitionMessage(kind byte) PartitionMessage {
 		return new(deliveryAccepted)
 	case kindDeliveryRejected:
 		return new(deliveryRejected)
+	case kindBacklogReply:
+		return new(backlogReply)
 	case kindDistributionAck:
 		return new(DistributionAck)
 	case kindDefinitionDrained:

@@ -12,7 +12,8 @@ import (
 )
 
 // Rewriting the output collection of a multi-instance activity for every result would take quadratic time. Results are
-// therefore buffered in separate rows and merged when enough have accumulated or when the collection is read.
+// therefore buffered in separate rows and merged when enough have accumulated, and before the collection is read or
+// written.
 
 // maxOutputMerges bounds how often an output collection is rewritten, not counting merges caused by reads.
 const maxOutputMerges = 64
@@ -30,7 +31,9 @@ func bufferOutput(tx *Tx, body, n *Node) *Failure {
 	tx.State.Loops.PutResult(body.Instance.Key, n.Instance.Loop, r.AppendJSON(nil))
 	body.Instance.BufferedOutputs++
 	tx.Instances.MarkDirty(body.Instance)
-	if int(body.Instance.BufferedOutputs) > int(body.Instance.Total)/maxOutputMerges {
+	// a conditional event must see each result, and an overwritten collection must fail the next one
+	if int(body.Instance.BufferedOutputs) > int(body.Instance.Total)/maxOutputMerges ||
+		body.Model.watchesVariable(loop.OutputCollection, false) || body.Instance.OutputOverwritten {
 		return tx.Variables.MergeOutputs(body)
 	}
 	return nil
@@ -72,8 +75,17 @@ func (vs *Variables) MergeOutputs(body *Node) *Failure {
 			last, body.Element.ID, name, length)}
 	}
 	dropBufferedOutputs(vs.tx, body)
-	vs.SetLocal(body, name, gathered)
+	vs.write(body, name, v, state.Variable{Value: gathered})
 	return nil
+}
+
+// noteOverwrittenOutput marks a multi-instance body if value replaces its output collection and cannot hold all results.
+func (vs *Variables) noteOverwrittenOutput(body *Node, name string, value []byte) {
+	if body.Element.Loop != nil && name == body.Element.Loop.OutputCollection {
+		items, _ := feel.TrustedJSON(value).AsList()
+		body.Instance.OutputOverwritten = len(items) < int(body.Instance.Total)
+		vs.tx.Instances.MarkDirty(body.Instance)
+	}
 }
 
 func dropBufferedOutputs(tx *Tx, body *Node) {
@@ -84,8 +96,8 @@ func dropBufferedOutputs(tx *Tx, body *Node) {
 	}
 }
 
-// mergeOutputsForRead merges buffered results before the variable name, or all variables for "", is read.
-func (vs *Variables) mergeOutputsForRead(i *state.Instance, name string) {
+// mergeOutputsForAccess merges buffered results before the variable name, or all variables for "", is accessed.
+func (vs *Variables) mergeOutputsForAccess(i *state.Instance, name string) {
 	if body := vs.tx.Instances.Node(i.Key); name == "" || name == body.Element.Loop.OutputCollection {
 		_ = vs.MergeOutputs(body) // an overwritten collection raises an incident at a later merge
 	}

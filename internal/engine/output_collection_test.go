@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"cmp"
 	"strings"
 	"testing"
 
@@ -73,25 +72,20 @@ start s -> service a type=work each="=items" as=it collect=out value="=r" -> end
 	}
 }
 
-// A large body terminates its iterations in chunks. Those that remain must not react to the final merge.
+// A large body terminates its iterations in chunks. Those that remain must not react to a change of variables.
 func TestTerminationTriggersNoEventInsideTheActivity(t *testing.T) {
 	const model = `process p
 start s -> sub m each="=items" as=it collect=out value="=it" {
   start ms -> service a type=work -> end me
-  boundary late on a when="=out[1] != null" -> end le
+  boundary late on a when="=go" -> end le
 } -> end e
 boundary stop on m signal=stop -> end se`
 	tc := newTestCluster(1)
 	tc.skipChecks = true
 	deployText(t, tc, model)
-	tc.partition(1).engine.Tuning().ScanChunk = 2000 // lets the evaluation of conditions overtake the termination
-	var firstJob int64
 	passed := map[string]bool{}
 	tc.onRecord = func(r record.Record) {
-		switch r := r.(type) {
-		case *record.Job:
-			firstJob = cmp.Or(firstJob, r.Key)
-		case *record.ElementInstance:
+		if r, ok := r.(*record.ElementInstance); ok {
 			passed[r.ElementID] = true
 		}
 	}
@@ -104,8 +98,10 @@ boundary stop on m signal=stop -> end se`
 	run(&engine.CreateInstance{
 		ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1` + strings.Repeat(",1", 1999) + `]}`),
 	})
-	run(&engine.CompleteJob{Key: firstJob})
-	run(&engine.BroadcastSignal{Name: "stop", Tenant: engine.DefaultTenant})
+	tc.partition(1).engine.Tuning().StepLimit = 10 // the termination is still in progress at the next command
+	root := tc.activeRoots()[0]
+	tc.send(1, &engine.BroadcastSignal{Name: "stop", Tenant: engine.DefaultTenant})
+	run(&engine.SetVariables{Scope: root, Variables: []byte(`{"go":true}`)})
 	if !passed["se"] || passed["late"] {
 		t.Errorf("the activity was interrupted: %t, want true; an event inside it occurred: %t, want false",
 			passed["se"], passed["late"])

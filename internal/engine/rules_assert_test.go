@@ -61,7 +61,7 @@ func (s *scenario) evaluateAssertion(kind, argument, output string) (got string,
 		return got, strings.Contains(got, argument)
 	case "task":
 		got = s.shown[entityID{new(record.UserTask).Kind(), s.keys["task:"+subject]}]
-		fields := slices.DeleteFunc(strings.Fields(got), func(f string) bool { return strings.HasPrefix(f, "action=") })
+		fields := strings.Fields(got)
 		return got, strings.Join(fields, " ") == "task "+argument
 	}
 	return "an unknown kind of assertion", false

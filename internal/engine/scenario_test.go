@@ -338,7 +338,6 @@ func (s *scenario) describeTask(r *record.UserTask) string {
 		{"users", strings.Join(r.CandidateUsers, ",")},
 		{"due", r.DueDate},
 		{"followup", r.FollowUpDate},
-		{"action", r.Action},
 		{"external", r.ExternalForm},
 	} {
 		if p[1] != "" {

@@ -12,6 +12,7 @@ type Scheduler struct {
 	tx *Tx
 
 	pending      []Step // scheduled by the current command or time slice
+	urgent       []Step // run before all other steps of their owners; see runUrgentSteps
 	started      int    // number of pending steps that have started
 	currentOwner int64  // Step.Root of the running step
 	hops         int32  // Step.Hops of the running step
@@ -39,8 +40,7 @@ func (sc *Scheduler) HasPendingSteps(root int64) bool {
 // Other steps are queued instead of run if the slice has ended or if their owner already has queued steps, which
 // preserves each owner's order.
 func (sc *Scheduler) drain(dequeued int) {
-	sc.tx.conditions.scheduleEvaluation()
-	over := sc.tx.recovery.isolating
+	over := !sc.runUrgentSteps() || sc.tx.recovery.isolating
 	for i := 0; i < len(sc.pending); i++ {
 		s := &sc.pending[i]
 		// a dequeued step runs even without time, to guarantee progress
@@ -60,9 +60,10 @@ func (sc *Scheduler) drain(dequeued int) {
 			sc.started = i + 1
 			sc.runStep(*s)
 			sc.recordStepCost(s.Root)
-			sc.tx.conditions.scheduleEvaluation()
+			over = !sc.runUrgentSteps() || over
 		}
 	}
+	sc.queueUrgentSteps()
 	clear(sc.pending)
 	sc.pending, sc.started, sc.hops, sc.currentOwner = sc.pending[:0], 0, 0, sc.sliceOwner
 }

@@ -13,7 +13,7 @@ const (
 	opComplete          Op = 4  // complete the element instance Key
 	OpTerminate         Op = 5  // terminate the element instance Key
 	opMessage           Op = 6  // handle an inter-partition message from partition Key
-	OpEvent             Op = 7  // trigger the event Element of the element instance Key
+	OpEvent             Op = 7  // trigger the event Element of the element instance Key; see scheduleCatch for At
 	OpCheckJoins        Op = 8  // look for an inclusive join that can fire in the scope Key
 	OpTimer             Op = 9  // trigger the timer in the payload
 	opTerminateChildren Op = 10 // terminate the children of the scope Key with keys above At

@@ -90,7 +90,9 @@ func dispatchStep(tx *Tx, s Step) {
 	case OpTakeFlow:
 		tx.Lifecycle.takeFlow(n, s)
 	case opResume:
-		tx.Lifecycle.run(n)
+		if !tx.Lifecycle.awaitsTermination(n) {
+			tx.Lifecycle.run(n)
+		}
 	case opComplete:
 		if tx.Lifecycle.canComplete(n) {
 			tx.Lifecycle.complete(n)

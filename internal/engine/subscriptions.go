@@ -89,12 +89,13 @@ func (ss *Subscriptions) Evaluate(el *bpmn.Element, own, keyVars feel.Variables)
 
 // Open subscribes n to evaluated events.
 func (ss *Subscriptions) Open(n *Node, catches []EventSpec) {
+	backlog := ss.newBacklogKey(catches)
 	for i := range catches {
 		c := &catches[i]
 		n.Instance.HasSubscriptions = true
 		switch c.el.Event {
 		case bpmn.MessageEvent:
-			ss.openMessage(n, c, ss.tx.Instances.Process(n.Instance.Process).BusinessID)
+			ss.openMessage(n, c, ss.tx.Instances.Process(n.Instance.Process).BusinessID, backlog)
 		case bpmn.ConditionalEvent:
 			ss.tx.conditions.subscribe(n, c.el)
 		case bpmn.SignalEvent:
@@ -114,6 +115,20 @@ func (ss *Subscriptions) Open(n *Node, catches []EventSpec) {
 	if len(catches) > 0 {
 		ss.tx.Instances.MarkDirty(n.Instance)
 	}
+}
+
+// newBacklogKey returns the key of a new backlog if several of the events are messages, and otherwise 0.
+func (ss *Subscriptions) newBacklogKey(catches []EventSpec) int64 {
+	messages := 0
+	for i := range catches {
+		if catches[i].el.Event == bpmn.MessageEvent {
+			messages++
+		}
+	}
+	if messages < 2 {
+		return 0
+	}
+	return ss.tx.NewKey()
 }
 
 // closeAll closes all subscriptions and timers of n.

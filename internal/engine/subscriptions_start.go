@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"fmt"
+
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
@@ -49,10 +51,45 @@ func (ss *Subscriptions) OpenStartEvents(d *state.Definition) {
 		ss.tx.State.Subscriptions.PutCondition(&state.ConditionSub{Definition: d.Key, Tenant: d.TenantID})
 	}
 	for _, el := range m.Process.TimerStarts {
-		if p, f := ss.tx.Expressions.evaluateTimer(el.Timer, tenantJSONVariables{own, d.TenantID}); f == nil {
-			startTimer(ss.tx, &state.Timer{Key: ss.tx.NewKey(), DueAt: p.due, Element: int32(el.Index), Definition: d.Key,
-				Repeats: p.repeats, Cycle: p.cycle})
+		ss.openStartTimer(d, el)
+	}
+}
+
+// openStartTimer schedules the firings that a timer start event has left. A definition that becomes the latest version
+// again does not repeat those that it has used up.
+func (ss *Subscriptions) openStartTimer(d *state.Definition, el *bpmn.Element) {
+	spec, f := ss.evaluateStartTimer(d.TenantID, el)
+	if f != nil { // a cluster variable has changed since the deployment
+		raiseAlarm(ss.tx, fmt.Sprintf("the timer start event '%s' of the process '%s': %s", el.ID, d.ID, f.Message))
+		return
+	}
+	if spec.repeats > 0 && el.Index < len(d.TimerFirings) {
+		if spec.repeats -= d.TimerFirings[el.Index]; spec.repeats <= 0 {
+			return
 		}
+	}
+	startTimer(ss.tx, &state.Timer{Key: ss.tx.NewKey(), DueAt: spec.due, Element: int32(el.Index), Definition: d.Key,
+		Repeats: spec.repeats, Cycle: spec.cycle})
+}
+
+func (ss *Subscriptions) evaluateStartTimer(tenant string, el *bpmn.Element) (timerSpec, *Failure) {
+	return ss.tx.Expressions.evaluateTimer(el.Timer, tenantJSONVariables{nil, tenant})
+}
+
+// CheckStartTimer returns the reason why the timer start event el cannot be scheduled now, or nil.
+func (ss *Subscriptions) CheckStartTimer(tenant string, el *bpmn.Element) *Failure {
+	_, f := ss.evaluateStartTimer(tenant, el)
+	return f
+}
+
+// countStartTimerFiring records that the timer of a start event is due, unless it repeats without limit.
+func (ss *Subscriptions) countStartTimerFiring(t *state.Timer) {
+	if d := ss.tx.State.Deployments.Definition(t.Definition); d != nil && t.Repeats >= 0 {
+		for len(d.TimerFirings) <= int(t.Element) {
+			d.TimerFirings = append(d.TimerFirings, 0)
+		}
+		d.TimerFirings[t.Element]++
+		ss.tx.State.Deployments.PutDefinition(d)
 	}
 }
 

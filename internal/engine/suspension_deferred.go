@@ -33,9 +33,14 @@ func (su *Suspensions) deferStep(s Step) bool {
 	}
 	if s.Op == OpTimer {
 		t := PayloadOf[state.Timer](&s)
-		su.store(state.DeferredID{Process: process, Phase: state.ResumeTimers, DueAt: t.DueAt, Key: t.Key}, s)
+		su.store(state.DeferredID{Process: process, Phase: state.ResumeEvents, Order: timerOrder(t.DueAt), Key: t.Key}, s)
 	} else {
 		su.store(state.DeferredID{Process: process, Phase: state.ResumeSteps, Key: su.tx.NewKey()}, s)
+	}
+	if s.Op == OpEvent && s.At != 0 { // only the parent's continuation waits, not the end of the child that threw
+		if child := su.tx.Instances.Node(s.At); child != nil {
+			su.tx.Lifecycle.terminate(child)
+		}
 	}
 	return true
 }
@@ -100,7 +105,7 @@ func (su *Suspensions) deferSubscription(n *Node, s *state.ProcessSub) bool {
 		su.tx.Subscriptions.closeMessage(s)
 		s.State, s.UpdatedAt = StateDeleted, su.tx.now
 		su.tx.State.Subscriptions.PutProcessSub(s)
-		su.store(state.DeferredID{Process: n.Instance.Process, Phase: state.ResumeMessages, Key: s.Key},
+		su.store(state.DeferredID{Process: n.Instance.Process, Phase: state.ResumeSubscriptions, Key: s.Key},
 			Step{Op: opReopenMessage, Key: s.Instance, Element: s.Element})
 	}
 	return s.State == StateDeleted
@@ -110,12 +115,13 @@ func (su *Suspensions) deferSubscription(n *Node, s *state.ProcessSub) bool {
 // are still in flight for the old one cannot affect it.
 func (su *Suspensions) reopenSubscription(n *Node, element int32) {
 	if s := su.tx.State.Subscriptions.ProcessSub(n.Instance.Key, element); s != nil && s.State == StateDeleted {
+		s.Backlog = n.Instance.Process
 		su.tx.Subscriptions.openWithNewKey(n, s)
 	}
 }
 
 // releaseDeferred schedules the next deferred steps of a resumed process instance, which may have ended since, and then
-// s again. Each phase and each timer starts after the steps that follow from the previous one.
+// s again. Each phase and each event starts after the steps that follow from the previous one.
 func (su *Suspensions) releaseDeferred(s Step) {
 	if !su.IsResuming(s.Key) {
 		return
@@ -127,7 +133,12 @@ func (su *Suspensions) releaseDeferred(s Step) {
 		su.put(s.Key, state.Suspension{})
 		su.releaseChunk(s, isOrdered)
 	case isOrdered && su.hasOtherSteps(s.Root):
-	case !su.releaseChunk(s, isOrdered):
+	case su.releaseChunk(s, isOrdered):
+	case su.tx.backlogs.isAwaiting(s.Key):
+		su.tx.backlogs.continueAfterReplies(s)
+		return
+	default:
+		su.tx.State.Subscriptions.DeleteBacklog(s.Key)
 		su.remove(s.Key)
 		return
 	}
@@ -152,16 +163,22 @@ func (su *Suspensions) hasOtherSteps(root int64) bool {
 	return false
 }
 
-// releaseChunk schedules deferred steps of the earliest phase that has any, and reports whether there were some.
+// releaseChunk schedules deferred steps of the earliest phase that has any, and reports whether it did. Events and
+// later phases wait until the oldest buffered message of each subscription is known.
 func (su *Suspensions) releaseChunk(s Step, isOrdered bool) bool {
 	var phase state.ResumePhase
-	count, bytes := 0, 0
+	count, bytes, isAwaiting := 0, 0, su.tx.backlogs.isAwaiting(s.Key)
 	su.tx.State.Suspensions.EachStep(s.Key, func(id state.DeferredID, step []byte) bool {
-		if count > 0 && (id.Phase != phase || isOrdered && phase == state.ResumeTimers) {
+		if isAwaiting && id.Phase >= state.ResumeEvents ||
+			count > 0 && (id.Phase != phase || isOrdered && phase == state.ResumeEvents) {
 			return false
 		}
 		su.tx.State.Suspensions.DeleteStep(id)
-		su.tx.Schedule(s.Root, DecodeSteps(step)[0])
+		if next := DecodeSteps(step)[0]; next.Op == opMessage {
+			su.tx.backlogs.release(s.Key, next)
+		} else {
+			su.tx.Schedule(s.Root, next)
+		}
 		phase, count, bytes = id.Phase, count+1, bytes+len(step)
 		return count < maxReleasedSteps && bytes < maxChunkBytes
 	})

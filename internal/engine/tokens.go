@@ -29,7 +29,7 @@ func endlessLoopFailure(n *Node, limit int32) *Failure {
 // activate creates and runs an element instance in scope. Its token must already be counted there.
 func (lc *Lifecycle) activate(scope *Node, s Step) {
 	isOrphanedHandler := s.At != 0 && lc.tx.Instances.Get(s.At) == nil
-	if IsClosing(scope) || isOrphanedHandler {
+	if lc.isInterrupted(scope) || isOrphanedHandler {
 		if s.At != 0 { // the throw event waits for this compensation handler
 			finishCompensationHandler(lc.tx, s.At)
 		}
@@ -65,7 +65,7 @@ func (lc *Lifecycle) activate(scope *Node, s Step) {
 
 // takeFlow moves the token on a sequence flow into the flow's target.
 func (lc *Lifecycle) takeFlow(scope *Node, s Step) {
-	if IsClosing(scope) {
+	if lc.isInterrupted(scope) {
 		lc.consumeToken(scope)
 		return
 	}
@@ -197,4 +197,17 @@ func AcceptsTokens(scope *Node) bool {
 // IsClosing reports whether a scope is terminating, or is terminating its children.
 func IsClosing(scope *Node) bool {
 	return scope.Instance.Stage == state.Terminate || scope.Instance.Draining
+}
+
+// isInterrupted reports whether n or a scope around it is closing. A termination reaches nested element instances only
+// in later steps, and no token may advance meanwhile.
+func (lc *Lifecycle) isInterrupted(n *Node) bool {
+	for i := n.Instance; ; i = lc.tx.Instances.Get(i.Scope) {
+		if i.Stage == state.Terminate || i.Draining {
+			return true
+		}
+		if i.Scope == 0 {
+			return false
+		}
+	}
 }

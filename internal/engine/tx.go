@@ -29,6 +29,7 @@ type Tx struct {
 	Agents        Agents
 	Globals       Globals
 	Records       Records
+	backlogs      backlogs
 	conditions    conditions
 	metrics       metrics
 
@@ -63,6 +64,7 @@ func (e *Engine) Begin(st *state.Tx, now int64) *Tx {
 	tx.Incidents.tx = tx
 	tx.Agents.tx = tx
 	tx.Globals.tx = tx
+	tx.backlogs.tx = tx
 	tx.conditions.tx = tx
 	tx.metrics.tx = tx
 	tx.meta.LastKey = max(tx.meta.LastKey, e.opts.KeyFloor)

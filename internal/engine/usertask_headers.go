@@ -58,8 +58,8 @@ func listenerHeaders(t *state.UserTask, tr *state.Transition) []record.Header {
 // changedAttributes returns the sorted API names of the attributes that a transition changes.
 func changedAttributes(t *state.UserTask, tr *state.Transition) (names []string) {
 	before, after, variables := &t.UserTask, &tr.Target, false
-	// After a correction, Camunda 8.9 lists only the attributes of the task itself.
-	if bpmn.TaskListenerEvent(tr.Event) == bpmn.TaskUpdating && !tr.Corrected {
+	// After a correction of an update, Camunda 8.9 lists only the attributes of the task itself.
+	if bpmn.TaskListenerEvent(tr.Event) == bpmn.TaskCompleting || !tr.Corrected {
 		EachField(tr.Variables, func(string, []byte) { variables = true })
 	}
 	for _, a := range []struct {

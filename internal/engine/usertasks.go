@@ -47,7 +47,16 @@ func (ut *UserTasks) beginTransition(
 	ut.tx.Records.AddEvent(record.Action(event.String()))
 	ut.tx.State.PutTransition(t.Key, tr)
 	ut.continueTransition(n)
-	return deferred
+	return DeferredReply{AuditsLater: true, UserTask: t.Key}
+}
+
+// respond responds to the command that began tr and audits its outcome. lastKey is the last key that was generated
+// before the transition wrote its variables.
+func (ut *UserTasks) respond(tr *state.Transition, lastKey int64, rejection *Rejection) {
+	ut.tx.Reply(tr.Request, nil, rejection)
+	if tr.Audit.Operation != "" {
+		ut.tx.engine.extensions.AuditTransition(ut.tx, tr, lastKey, rejection)
+	}
 }
 
 // continueTransition creates the job of the next task listener, or commits the transition after the last one.
@@ -102,8 +111,9 @@ func (ut *UserTasks) commitTransition(n *Node, t *state.UserTask, tr *state.Tran
 		(assignee != t.Assignee || event == bpmn.TaskCreating || event == bpmn.TaskAssigning) {
 		ut.tx.metrics.countAssignee(t.TenantID, assignee)
 	}
-	oldAssignee := t.Assignee
+	oldAssignee, lastKey := t.Assignee, ut.tx.LastKey()
 	t.UserTask = tr.Target
+	t.Action = "" // it belongs to the transition
 	if t.Assignee == "" {
 		t.AssignedAt = 0
 	} else if oldAssignee == "" || event == bpmn.TaskCreating {
@@ -128,7 +138,7 @@ func (ut *UserTasks) commitTransition(n *Node, t *state.UserTask, tr *state.Tran
 			ut.tx.Variables.set(n, tr.Variables, tr.Local)
 		}
 	}
-	ut.tx.Reply(tr.Request, nil, nil)
+	ut.respond(tr, lastKey, nil)
 	if initialAssignee != "" {
 		tr := &state.Transition{Target: t.UserTask}
 		tr.Target.Assignee = initialAssignee
@@ -216,7 +226,7 @@ func (ut *UserTasks) applyListenerResult(n *Node, t *state.UserTask, tr *state.T
 		ut.tx.State.PutUserTask(t)
 		ut.Emit(t)
 		ut.tx.Records.AddEvent(record.Denied)
-		ut.tx.Reply(tr.Request, nil,
+		ut.respond(tr, 0,
 			Reject(InvalidState, "The %s of user task %d was denied by a task listener. Reason: '%s'.",
 				deniableTransitions[bpmn.TaskListenerEvent(tr.Event)], t.Key, r.Reason))
 		return
@@ -233,7 +243,7 @@ func (ut *UserTasks) applyListenerResult(n *Node, t *state.UserTask, tr *state.T
 func (ut *UserTasks) abortTransition(t *state.UserTask) {
 	if tr := ut.tx.State.Transition(t.Key); tr != nil {
 		ut.tx.State.DeleteTransition(t.Key)
-		ut.tx.Reply(tr.Request, nil, Reject(NotFound, "User task %d was canceled while its listeners ran.", t.Key))
+		ut.respond(tr, 0, Reject(NotFound, "User task %d was canceled while its listeners ran.", t.Key))
 	}
 }
 

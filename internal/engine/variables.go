@@ -28,12 +28,18 @@ func (vs *Variables) local(n *Node, name string) *state.Variable {
 	if !n.Instance.HasLocals {
 		return nil
 	}
+	if n.Instance.BufferedOutputs > 0 {
+		vs.mergeOutputsForAccess(n.Instance, name)
+	}
 	return vs.tx.State.Variable(n.Instance.Key, name)
 }
 
 // SetLocal writes a variable to the scope n itself.
 func (vs *Variables) SetLocal(n *Node, name string, value []byte) {
 	old := vs.local(n, name)
+	if n.Instance.Total > 0 {
+		vs.noteOverwrittenOutput(n, name, value)
+	}
 	// An unchanged value is skipped, so that the variable keeps its origin. The exception is a copy from the parent
 	// process: any write makes it a result of the called process.
 	if old == nil || old.Origin == state.OriginParentProcess || !bytes.Equal(old.Value, value) {
@@ -123,7 +129,7 @@ func (vs *Variables) lookup(scope int64, name string) []byte {
 		}
 		if i.HasLocals {
 			if i.BufferedOutputs > 0 {
-				vs.mergeOutputsForRead(i, name)
+				vs.mergeOutputsForAccess(i, name)
 			}
 			if v := vs.tx.State.Variable(scope, name); v != nil {
 				return v.Value
@@ -168,7 +174,7 @@ func (vs *Variables) appendVisible(doc []byte, scope int64, names []string) []by
 		}
 		if i.HasLocals {
 			if i.BufferedOutputs > 0 {
-				vs.mergeOutputsForRead(i, "")
+				vs.mergeOutputsForAccess(i, "")
 			}
 			inner := i.Scope != 0
 			vs.tx.State.EachVariable(scope, func(name string, v *state.Variable) bool {

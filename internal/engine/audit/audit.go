@@ -89,15 +89,25 @@ func parseActions(text string) map[string]Action {
 
 // Write completes an entry with the action, caller and result, and emits it.
 func Write(tx *engine.Tx, e *record.Audit, a Action, caller engine.Caller, rejection *engine.Rejection) {
-	e.Key, e.At, e.EntityType = tx.NewKey(), tx.Now(), cmp.Or(e.EntityType, a.Entity)
-	e.Category = cmp.Or(e.Category, a.Category)
-	e.Operation, e.Result = cmp.Or(e.Operation, a.operation), cmp.Or(e.Result, "SUCCESS")
-	if rejection != nil {
-		e.Result, e.Description = "FAIL", string(rejection.Code)
-	}
+	Describe(e, a, caller)
+	Emit(tx, e, rejection)
+}
+
+// Describe adds the action and the caller to an entry.
+func Describe(e *record.Audit, a Action, caller engine.Caller) {
+	e.EntityType, e.Category = cmp.Or(e.EntityType, a.Entity), cmp.Or(e.Category, a.Category)
+	e.Operation = cmp.Or(e.Operation, a.operation)
 	e.ActorType, e.ActorID = caller.Actor()
 	if caller.Tool != "" {
 		e.ChannelType, e.ToolName = "MCP", caller.Tool
+	}
+}
+
+// Emit adds the key, the time and the result to an entry that Describe has filled in, and emits it.
+func Emit(tx *engine.Tx, e *record.Audit, rejection *engine.Rejection) {
+	e.Key, e.At, e.Result = tx.NewKey(), tx.Now(), cmp.Or(e.Result, "SUCCESS")
+	if rejection != nil {
+		e.Result, e.Description = "FAIL", string(rejection.Code)
 	}
 	tx.Emit(e)
 }

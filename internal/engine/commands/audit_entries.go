@@ -150,7 +150,7 @@ func entriesAfter(tx *engine.Tx, cmd engine.Command, response any, last int64) [
 			return audit.InstanceEntry(tx, started.ProcessInstance)
 		}
 	case *engine.SetVariables:
-		return variableEntries(tx, c, last)
+		return variableEntries(tx, audit.InstanceEntry(tx, c.Scope)[0], c.Scope, c.Variables, last)
 	case *batchop.ResolveInstanceIncidents:
 		e := audit.InstanceEntry(tx, c.ProcessInstance)
 		if done, ok := response.(*batchop.IncidentsResolved); ok && e != nil {
@@ -220,14 +220,12 @@ func identityEntry(cmd engine.Command, response any) []record.Audit {
 	return []record.Audit{e}
 }
 
-// variableEntries returns one entry per variable set. Entries contain the name but never the value.
-func variableEntries(tx *engine.Tx, c *engine.SetVariables, last int64) (all []record.Audit) {
-	engine.EachField(c.Variables, func(name string, _ []byte) {
-		for _, e := range audit.InstanceEntry(tx, c.Scope) {
-			v := visibleVariable(tx, c.Scope, name)
-			if v == nil {
-				continue
-			}
+// variableEntries returns a copy of base for each variable of the JSON object vars, which was written to scope. Entries
+// contain the name but never the value. Variables with keys above last are new.
+func variableEntries(tx *engine.Tx, base record.Audit, scope int64, vars []byte, last int64) (all []record.Audit) {
+	engine.EachField(vars, func(name string, _ []byte) {
+		if v := visibleVariable(tx, scope, name); v != nil {
+			e := base
 			e.EntityKey, e.Description = audit.FormatKey(v.Key), name
 			if v.Key <= last {
 				e.Operation = "UPDATE"

@@ -13,6 +13,7 @@ import (
 func NewEngine(o engine.Options) *engine.Engine {
 	return engine.New(o, engine.Extensions{
 		Execute:                execute,
+		AuditTransition:        auditTransition,
 		NewMessage:             newMessage,
 		ContinueBatchOperation: batchop.Continue,
 		FinishBatchItem:        batchop.FinishItem,

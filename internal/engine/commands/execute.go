@@ -36,6 +36,9 @@ func execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.
 		}
 	}
 	if d, ok := value.(engine.DeferredReply); ok && d.AuditsLater {
+		if isAudited && d.UserTask != 0 {
+			storeTransitionEntry(tx, d.UserTask, entries, a, call)
+		}
 		isAudited = false
 	}
 	if !isAudited || rejection != nil && !rejection.IsDenial() &&

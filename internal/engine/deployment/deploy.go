@@ -25,6 +25,9 @@ func (c *Deploy) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejectio
 	if r := c.checkBindings(); r != nil {
 		return nil, r
 	}
+	if r := c.checkStartTimers(tx); r != nil {
+		return nil, r
+	}
 	key := tx.NewKey()
 	in := &Install{Key: key}
 	out := &Deployed{Key: key, Tenant: c.Tenant}

@@ -36,7 +36,8 @@ func (m *plan) move(move *instanceMove) *engine.Node {
 	if move.task != nil {
 		replaceJob(tx, n, move.task)
 	}
-	m.moveOwnedEntities(n)
+	moveExecutionListeners(n, move.n.Element)
+	m.moveOwnedEntities(n, move.n.Element)
 	tx.Subscriptions.Open(n, move.newEvents)
 	tx.Records.EmitInstance(n, engine.StateActive)
 	tx.Records.AddEvent(record.Migrated)
@@ -166,40 +167,9 @@ func (m *plan) moveEvents(move *instanceMove) {
 	}
 }
 
-// moveCompensables migrates the compensation records of a scope and drops those without a handler in the target.
-func (m *plan) moveCompensables(move *instanceMove) {
-	if !move.n.Instance.HasCompensables {
-		return
-	}
-	elements := move.n.Model.Process.Elements
-	for _, d := range m.tx.State.Compensables(move.n.Instance.Key) {
-		m.tx.State.DeleteCompensable(move.n.Instance.Key, d.Number)
-		event := m.compensationTarget(elements[d.Boundary])
-		if event == nil {
-			continue
-		}
-		for activity := event.AttachedTo; activity != nil; activity = activity.Scope {
-			if activity.Scope == move.target {
-				d.Activity, d.Boundary = int32(activity.Index), int32(event.Index)
-				m.tx.State.PutCompensable(move.n.Instance.Key, d)
-			}
-		}
-	}
-}
-
-// compensationTarget returns the target of a compensation boundary event, by its own mapping or by its activity's.
-func (m *plan) compensationTarget(event *bpmn.Element) *bpmn.Element {
-	if to := m.target(event); to != nil && to.Type == event.Type && to.Event == event.Event {
-		return to
-	}
-	if host := m.target(event.AttachedTo); host != nil {
-		return engine.CompensationBoundary(host)
-	}
-	return nil
-}
-
-// moveOwnedEntities updates the job, user task, incident and variables of the migrated instance n.
-func (m *plan) moveOwnedEntities(n *engine.Node) {
+// moveOwnedEntities updates the job, user task, incident and variables of the migrated instance n, whose element
+// was source.
+func (m *plan) moveOwnedEntities(n *engine.Node, source *bpmn.Element) {
 	tx, def := m.tx, m.to.Definition
 	if j := tx.State.Job(n.Instance.Job); n.Instance.Job != 0 && j != nil {
 		j.DefinitionKey, j.DefinitionID, j.DefinitionVersion, j.ElementID = def.Key, def.ID, def.Version, n.Element.ID
@@ -216,17 +186,7 @@ func (m *plan) moveOwnedEntities(n *engine.Node) {
 		tx.UserTasks.Emit(t)
 		tx.Records.AddEvent(record.Migrated)
 		if tr := tx.State.Transition(t.Key); tr != nil {
-			started := int(tr.Finished)
-			if n.Instance.Job != 0 {
-				started++
-			} else { // the next listener's job could not be created
-				tx.Incidents.Clear(n)
-			}
-			tr.Listeners = tr.Listeners[:started:started]
-			// continue with the target's listeners
-			if now := tx.UserTasks.Listeners(n.Element, bpmn.TaskListenerEvent(tr.Event)); len(now) > started {
-				tr.Listeners = append(tr.Listeners, now[started:]...)
-			}
+			moveTaskListeners(tx, n, source, tr)
 			move(&tr.Target)
 			tx.State.PutTransition(t.Key, tr)
 			tx.Schedule(n.Instance.Root, engine.Step{Op: engine.OpTask, Key: n.Instance.Key})

@@ -238,6 +238,7 @@ func (m *plan) check(n *engine.Node) *instanceMove {
 			m.checkFlowMappings(old, to)
 		}
 	})
+	m.checkCompensables(n, el)
 	return m.prepare(n, el)
 }
 

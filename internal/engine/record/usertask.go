@@ -16,7 +16,7 @@ type UserTask struct {
 	FormKey           int64
 	ExternalForm      string
 	Headers           []Header
-	Action            string
+	Action            string // set only in the target of a transition
 	CreatedAt         int64
 	CompletedAt       int64
 	DefinitionKey     int64

@@ -90,6 +90,10 @@ type Definition struct {
 	// Partition 1 sets these fields while the definition is draining.
 	DrainingPartitions int32 // number of other partitions that may still have instances
 	History            HistoryDeletion
+
+	// TimerFirings counts on partition 1 how often the start timers with a limited number of firings have fired. It is
+	// indexed by element, and may be shorter than the list of elements.
+	TimerFirings []int32
 }
 
 // HistoryDeletion describes the batch operation that deletes the history of a definition once it has drained.
@@ -114,6 +118,7 @@ func (d *Definition) Fields(c *codec.Codec) {
 	c.Nested(d.History.fields)
 	c.Int32(&d.DrainingPartitions)
 	codec.Slice(c, &d.Agents, func(c *codec.Codec, a *record.AgentDefinition) { a.Fields(c) })
+	codec.Slice(c, &d.TimerFirings, (*codec.Codec).Int32)
 }
 
 // AgentKey returns the key of an element's agent definition, or 0.

@@ -70,6 +70,7 @@ var tableNames = map[table]string{
 	tableQueue:                "queue",
 	tableSuspension:           "suspension",
 	tableDeferredStep:         "deferred-step",
+	tableBacklog:              "backlog",
 	tableTicket:               "ticket",
 	tableStopped:              "stopped",
 	tableDeadLetter:           "dead-letter",
@@ -166,6 +167,8 @@ func newEntity(t table, key []byte) codec.Fields {
 		return new(loopItems)
 	case tableSuspension:
 		return new(Suspension)
+	case tableBacklog:
+		return new(Backlog)
 	case tableDeferredStep, tableDeadLetter, tableLoopResult, tableBatchSearch:
 		return new(Blob)
 	case tableOutbox:

@@ -86,6 +86,11 @@ type Instance struct {
 	UnmappedResults []string
 	// Secrets locates the secret placeholders that the input mappings of a job's element wrote to its variables.
 	Secrets []secret.Binding
+	// OutputOverwritten is set while the output collection of a multi-instance body cannot hold all results.
+	OutputOverwritten bool
+	// MigratedListeners holds the indexes in the element's execution listeners of those that had started in the current
+	// stage before a migration. Listener does not count them.
+	MigratedListeners []int32
 }
 
 // ScanState is the state of a scope's multi-step scan of inclusive joins. The numbers are stored.
@@ -138,8 +143,11 @@ func (i *Instance) Fields(c *codec.Codec) {
 	c.Int32(&i.ModificationsAtProgress)
 	c.Bytes(&i.Inherited)
 	c.Strings(&i.UnmappedResults)
-	if c.Reading() || len(i.Secrets) > 0 { // remove this condition when appending a field
+	// The last fields are rarely set and otherwise omitted. Extend the condition when appending a field.
+	if c.Reading() || len(i.Secrets) > 0 || i.OutputOverwritten || len(i.MigratedListeners) > 0 {
 		codec.Slice(c, &i.Secrets, secretBindingFields)
+		c.Bool(&i.OutputOverwritten)
+		codec.Slice(c, &i.MigratedListeners, (*codec.Codec).Int32)
 	}
 }
 

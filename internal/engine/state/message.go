@@ -18,6 +18,7 @@ type Message struct {
 	BusinessID     string
 	Reservations   []string // ids of the processes for which a reservation of BusinessID was requested
 	RequestedAt    int64    // time of the first such request
+	PublishedAt    int64    // Unix milliseconds; 0 for a message that is correlated without buffering
 }
 
 // Fields implements codec.Fields.
@@ -33,6 +34,7 @@ func (m *Message) Fields(c *codec.Codec) {
 	c.String(&m.BusinessID)
 	c.Strings(&m.Reservations)
 	c.Int64(&m.RequestedAt)
+	c.Int64(&m.PublishedAt)
 }
 
 // Get returns a buffered message, or nil.

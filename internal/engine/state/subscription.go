@@ -25,11 +25,11 @@ type MessageSub struct {
 	Message        int64 // key of the message being delivered; 0 if the subscription is idle
 	Request        uint64
 	MessageVars    []byte // payload of that message, for redelivery if it is not buffered
-	Closed         bool   // closed during a delivery; deleted when the response arrives
 	After          int64  // buffered messages up to this key have been correlated to the process
 	Moved          bool   // migrated from another process id, to which After refers
 	BusinessID     string // of the process instance when the subscription was created
 	ByBusinessID   bool   // the message being delivered has a business id, which equals BusinessID
+	Backlog        int64  // key of the Backlog with which it was opened, or 0
 }
 
 // Fields implements codec.Fields.
@@ -47,11 +47,12 @@ func (s *MessageSub) Fields(c *codec.Codec) {
 	c.Int64(&s.Message)
 	c.Uint64(&s.Request)
 	c.Bytes(&s.MessageVars)
-	c.Bool(&s.Closed)
+	c.Bool(new(bool)) // unused
 	c.Int64(&s.After)
 	c.Bool(&s.Moved)
 	c.String(&s.BusinessID)
 	c.Bool(&s.ByBusinessID)
+	c.Int64(&s.Backlog)
 }
 
 // Accepts reports whether the business id of m, if it has one, is that of s.
@@ -166,6 +167,7 @@ type ProcessSub struct {
 	BusinessID     string // see MessageSub
 	LastMessage    int64  // highest key of the messages received so far
 	Moved          bool   // see MessageSub
+	Backlog        int64  // see MessageSub
 }
 
 // Fields implements codec.Fields.
@@ -182,6 +184,7 @@ func (s *ProcessSub) Fields(c *codec.Codec) {
 	c.String(&s.BusinessID)
 	c.Int64(&s.LastMessage)
 	c.Bool(&s.Moved)
+	c.Int64(&s.Backlog)
 }
 
 func (ss *Subscriptions) processSubKey(instance int64, element int32) []byte {

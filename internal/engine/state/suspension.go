@@ -43,24 +43,24 @@ type ResumePhase int64
 
 // Phases of a resumption. Jobs come last, so that no worker gets a job that an overdue event cancels.
 const (
-	ResumeSteps      ResumePhase = 1
-	ResumeConditions ResumePhase = 2
-	ResumeTimers     ResumePhase = 3
-	ResumeMessages   ResumePhase = 4
-	ResumeJobs       ResumePhase = 5
+	ResumeSteps         ResumePhase = 1
+	ResumeConditions    ResumePhase = 2
+	ResumeSubscriptions ResumePhase = 3 // reopen the message subscriptions
+	ResumeEvents        ResumePhase = 4 // overdue timers and buffered messages
+	ResumeJobs          ResumePhase = 5
 )
 
 // DeferredID identifies a deferred step. Steps are sorted by these fields.
 type DeferredID struct {
-	Process int64
+	Process int64 // or the key of a Backlog
 	Phase   ResumePhase
-	DueAt   int64 // of a timer
+	Order   int64 // of an event, derived from its time
 	Key     int64
 }
 
 func (ss *Suspensions) stepKey(id DeferredID) []byte {
 	k := appendKey(appendKey(ss.tx.prefix(tableDeferredStep), id.Process), int64(id.Phase))
-	return appendKey(appendKey(k, id.DueAt), id.Key)
+	return appendKey(appendKey(k, id.Order), id.Key)
 }
 
 // Step returns an encoded deferred step, or nil.

@@ -15,6 +15,7 @@ type Transition struct {
 	Finished  int32           // number of completed listeners
 	Request   uint64          // request to respond to at the end; 0 if none
 	Corrected bool            // a listener has sent corrections
+	Audit     record.Audit    // entry of the command, without its outcome; zero if the command is not audited
 }
 
 // TaskListener refers to a listener of the model or describes a global listener.
@@ -38,6 +39,7 @@ func (t *Transition) Fields(c *codec.Codec) {
 	c.Int32(&t.Finished)
 	c.Uint64(&t.Request)
 	c.Bool(&t.Corrected)
+	c.Nested(t.Audit.Fields)
 }
 
 // Transition returns the transition in progress for a user task, or nil.

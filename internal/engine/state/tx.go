@@ -79,6 +79,7 @@ const (
 	tableIdentity             table = 43
 	tableSuspension           table = 44
 	tableDeferredStep         table = 45
+	tableBacklog              table = 46
 	tableTicket               table = 50
 	tableDeadLetter           table = 51
 	tableLoopItem             table = 52

@@ -1,0 +1,104 @@
+package engine
+
+import (
+	"cmp"
+
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+)
+
+// backlogs delivers buffered messages in the order of their publication when several subscriptions open at once: those
+// of one element instance, or those of a resumed process instance, whose overdue timers join the same order.
+//
+// The messages may be on different partitions, so the instance's partition merges them. Each inter-partition message
+// that names a backlog is answered by exactly one backlogReply, with the subscription's next buffered message, if any.
+// When no reply is outstanding, the oldest delivery is handled. Its response names the backlog again.
+//
+// The backlog of a resumption has the key of its process instance, and Suspensions releases its deliveries. A delivery
+// whose subscription has closed meanwhile blocks nothing, because closeSubscription frees the message.
+type backlogs struct{ tx *Tx }
+
+// await records that a reply to a backlog is outstanding. It creates the backlog if necessary.
+func (bs *backlogs) await(key int64) {
+	b := cmp.Or(bs.tx.State.Subscriptions.Backlog(key), &state.Backlog{})
+	b.Awaited++
+	bs.tx.State.Subscriptions.PutBacklog(key, b)
+}
+
+// isAwaiting reports whether a reply to a backlog is outstanding.
+func (bs *backlogs) isAwaiting(key int64) bool {
+	b := bs.tx.State.Subscriptions.Backlog(key)
+	return b != nil && b.Awaited > 0
+}
+
+// hold stores a delivery from a partition until its turn, and reports false if the backlog does not exist.
+func (bs *backlogs) hold(key int64, m *delivery, from int32) bool {
+	if key == 0 || bs.tx.State.Subscriptions.Backlog(key) == nil {
+		return false
+	}
+	m.Backlog = key
+	id := state.DeferredID{Process: key, Phase: state.ResumeEvents, Order: messageOrder(m.PublishedAt), Key: m.Message}
+	bs.tx.Suspensions.store(id, Step{Op: opMessage, Key: int64(from), Payload: m})
+	return true
+}
+
+// timerOrder and messageOrder map times in Unix milliseconds to state.DeferredID.Order. A timer precedes a message of
+// the same millisecond: a message that arrives at the deadline is too late.
+func timerOrder(dueAt int64) int64         { return 2 * dueAt }
+func messageOrder(publishedAt int64) int64 { return 2*publishedAt + 1 }
+
+// release schedules a delivery that hold has stored.
+func (bs *backlogs) release(key int64, s Step) {
+	bs.await(key)
+	bs.tx.Outbox.scheduleHandling(bs.tx.Outbox.messageOf(&s), int32(s.Key), 0)
+}
+
+// continueAfterReplies stores the step s of a resumption until the outstanding replies to its backlog have arrived.
+func (bs *backlogs) continueAfterReplies(s Step) {
+	b := bs.tx.State.Subscriptions.Backlog(s.Key)
+	b.Resumption = EncodeSteps([]Step{s})
+	bs.tx.State.Subscriptions.PutBacklog(s.Key, b)
+}
+
+// releaseOldest releases the oldest delivery of an element instance's backlog, or deletes the backlog if it is empty.
+func (bs *backlogs) releaseOldest(key int64) {
+	bs.tx.State.Subscriptions.DeleteBacklog(key) // release creates it again
+	bs.tx.State.Suspensions.EachStep(key, func(id state.DeferredID, step []byte) bool {
+		bs.tx.State.Suspensions.DeleteStep(id)
+		bs.release(key, DecodeSteps(step)[0])
+		return false
+	})
+}
+
+// backlogReply answers an inter-partition message that names a backlog.
+type backlogReply struct {
+	Backlog int64
+	Next    delivery // zero if the subscription is closed or has no buffered message
+}
+
+func (*backlogReply) Kind() byte { return kindBacklogReply }
+
+func (m *backlogReply) Fields(c *codec.Codec) {
+	c.Int64(&m.Backlog)
+	c.Nested(m.Next.Fields)
+}
+
+func (m *backlogReply) Handle(tx *Tx, from int32) {
+	b := tx.State.Subscriptions.Backlog(m.Backlog)
+	if b == nil {
+		return
+	}
+	if m.Next.Key != 0 {
+		tx.backlogs.hold(m.Backlog, &m.Next, from)
+	}
+	b.Awaited--
+	if b.Awaited == 0 && len(b.Resumption) > 0 {
+		s := DecodeSteps(b.Resumption)[0]
+		tx.Schedule(s.Root, s)
+		b.Resumption = nil
+	}
+	tx.State.Subscriptions.PutBacklog(m.Backlog, b)
+	if b.Awaited == 0 && tx.Suspensions.get(m.Backlog) == nil {
+		tx.backlogs.releaseOldest(m.Backlog)
+	}
+}
