@@ -70,6 +70,18 @@ func (bs *backlogs) releaseOldest(key int64) {
 	})
 }
 
+// releaseAll releases the deliveries of a resumption that cannot continue, because its root process instance is stopped.
+// They are then rejected, so that other instances can receive the messages.
+func (bs *backlogs) releaseAll(key int64) {
+	bs.tx.State.Suspensions.EachStep(key, func(id state.DeferredID, step []byte) bool {
+		if s := DecodeSteps(step)[0]; s.Op == opMessage {
+			bs.tx.State.Suspensions.DeleteStep(id)
+			bs.release(key, s)
+		}
+		return true
+	})
+}
+
 // backlogReply answers an inter-partition message that names a backlog.
 type backlogReply struct {
 	Backlog int64
@@ -88,7 +100,11 @@ func (m *backlogReply) Handle(tx *Tx, from int32) {
 	if b == nil {
 		return
 	}
-	if m.Next.Key != 0 {
+	switch i := tx.Instances.Get(m.Next.Instance); {
+	case m.Next.Key == 0:
+	case i != nil && tx.Scheduler.isStopped(i.Root):
+		m.Next.reject(tx, from)
+	default:
 		tx.backlogs.hold(m.Backlog, &m.Next, from)
 	}
 	b.Awaited--

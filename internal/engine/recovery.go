@@ -113,6 +113,9 @@ func (sc *Scheduler) divertStoppedStep(s Step) {
 		sc.tx.engine.extensions.AbortMigration(sc.tx, s, rejectStopped(s.Root))
 	case opMessage:
 		sc.tx.Outbox.messageOf(&s).(instanceMessage).reject(sc.tx, int32(s.Key))
+	case opReleaseDeferred:
+		sc.tx.backlogs.releaseAll(s.Key)
+		sc.enqueue(s)
 	default:
 		sc.enqueue(s)
 	}

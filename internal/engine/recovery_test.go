@@ -49,6 +49,37 @@ func TestStoppedInstanceStaysStopped(t *testing.T) {
 	}
 }
 
+// The overdue timer comes first and stops the instance, while the message waits for its turn.
+func TestStoppedResumptionFreesItsMessages(t *testing.T) {
+	tc := newTestCluster(1)
+	deployText(t, tc, `process p
+start s -> receive r message=m key="=1" -> end e
+boundary t on r timer=PT1M -> end te`)
+	create := func() int64 {
+		return tc.replies[tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
+	}
+	stopped := create()
+	tc.send(1, &engine.SuspendInstance{Key: stopped})
+	if err := tc.advance(120_000); err != nil {
+		t.Fatal(err)
+	}
+	tc.send(1, &engine.PublishMessage{Name: "m", CorrelationKey: "1", TimeToLive: 60_000})
+	tc.partition(1).engine.Tuning().BeforeStep = func(s engine.Step) {
+		if s.Op == engine.OpTimer {
+			panic("injected panic")
+		}
+	}
+	for _, run := range []func(){func() { tc.send(1, &engine.ResumeInstance{Key: stopped}) }, func() { create() }} {
+		run()
+		if err := tc.runUntilIdle(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if roots := tc.activeRoots(); tc.stopped != 1 || len(roots) != 1 || roots[0] != stopped {
+		t.Errorf("%d instances were stopped and %v are active, want only %d", tc.stopped, roots, stopped)
+	}
+}
+
 // TestSimulationWithPanics makes every fifth root process instance panic at one kind of step. The invariants must hold,
 // every command must get a response, and canceling must leave no state.
 func TestSimulationWithPanics(t *testing.T) {

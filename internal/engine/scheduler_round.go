@@ -83,6 +83,7 @@ func (sc *Scheduler) runSlice(root int64) {
 		sc.runIsolatedStep(queue)
 	case beginWorkUnit(sc.tx, workUnit{root: root}):
 		sc.stop(root)
+		sc.drain(0) // queue the rejections of its messages
 	default:
 		for !queue.isEmpty() && (sc.steps == 0 || !sc.isSliceOver() && !sc.tx.recovery.isolating) {
 			sc.pending = append(sc.pending, sc.dequeueRow(queue)...)
