@@ -1182,6 +1182,9 @@ func (e *ActivateAdHocSubProcessActivitiesError) IsForbidden() bool { return e.S
 // IsNotFound reports whether the status is 404: no entity has this key or id.
 func (e *ActivateAdHocSubProcessActivitiesError) IsNotFound() bool { return e.Status == 404 }
 
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *ActivateAdHocSubProcessActivitiesError) IsConflict() bool { return e.Status == 409 }
+
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *ActivateAdHocSubProcessActivitiesError) IsInternal() bool { return e.Status == 500 }
 
@@ -1272,6 +1275,9 @@ func (e *CreateElementInstanceVariablesError) IsForbidden() bool { return e.Stat
 
 // IsNotFound reports whether the status is 404: no entity has this key or id.
 func (e *CreateElementInstanceVariablesError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *CreateElementInstanceVariablesError) IsConflict() bool { return e.Status == 409 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *CreateElementInstanceVariablesError) IsInternal() bool { return e.Status == 500 }
@@ -2718,6 +2724,9 @@ func (e *ResolveProcessInstanceIncidentsError) IsForbidden() bool { return e.Sta
 // IsNotFound reports whether the status is 404: no entity has this key or id.
 func (e *ResolveProcessInstanceIncidentsError) IsNotFound() bool { return e.Status == 404 }
 
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *ResolveProcessInstanceIncidentsError) IsConflict() bool { return e.Status == 409 }
+
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *ResolveProcessInstanceIncidentsError) IsInternal() bool { return e.Status == 500 }
 
@@ -2783,6 +2792,9 @@ func (e *ModifyProcessInstanceError) IsForbidden() bool { return e.Status == 403
 
 // IsNotFound reports whether the status is 404: no entity has this key or id.
 func (e *ModifyProcessInstanceError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the entity already exists, or its state does not allow the operation.
+func (e *ModifyProcessInstanceError) IsConflict() bool { return e.Status == 409 }
 
 // IsInternal reports whether the status is 500: an internal server error occurred.
 func (e *ModifyProcessInstanceError) IsInternal() bool { return e.Status == 500 }

@@ -1303,7 +1303,7 @@ func (c *Client) CreateDocumentLink(ctx context.Context, documentID string, body
 var opActivateAdHocSubProcessActivities = operation{
 	id: "activateAdHocSubProcessActivities", phrase: "activate ad hoc sub process activities", method: http.MethodPost, path: "/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation",
 	safe: false, free: false, eventual: false,
-	failures: []int{400, 401, 403, 404, 500, 503},
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
 	failure:  func(f APIError) error { return &ActivateAdHocSubProcessActivitiesError{f} },
 }
 
@@ -1312,7 +1312,7 @@ var opActivateAdHocSubProcessActivities = operation{
 //	POST /v2/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation
 //
 // Documented errors have the type [*ActivateAdHocSubProcessActivitiesError]: 400 IsInvalid, 401 IsUnauthorized, 403
-// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ActivateAdHocSubProcessActivities(ctx context.Context, adHocSubProcessInstanceKey ElementInstanceKey, body AdHocSubProcessActivateActivitiesInstruction, opts ...CallOption) error {
 	r := c.request(&opActivateAdHocSubProcessActivities, opts)
 	r.segment("adHocSubProcessInstanceKey", string(adHocSubProcessInstanceKey))
@@ -1410,7 +1410,7 @@ func (c *Client) SearchElementInstanceIncidents(ctx context.Context, elementInst
 var opCreateElementInstanceVariables = operation{
 	id: "createElementInstanceVariables", phrase: "create element instance variables", method: http.MethodPut, path: "/element-instances/{elementInstanceKey}/variables",
 	safe: false, free: false, eventual: false,
-	failures: []int{400, 401, 403, 404, 500, 503, 504},
+	failures: []int{400, 401, 403, 404, 409, 500, 503, 504},
 	failure:  func(f APIError) error { return &CreateElementInstanceVariablesError{f} },
 }
 
@@ -1420,7 +1420,7 @@ var opCreateElementInstanceVariables = operation{
 //	PUT /v2/element-instances/{elementInstanceKey}/variables
 //
 // Documented errors have the type [*CreateElementInstanceVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403
-// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) CreateElementInstanceVariables(ctx context.Context, elementInstanceKey ElementInstanceKey, body SetVariableRequest, opts ...CallOption) error {
 	r := c.request(&opCreateElementInstanceVariables, opts)
 	r.segment("elementInstanceKey", string(elementInstanceKey))
@@ -2095,7 +2095,8 @@ var opUpdateJob = operation{
 	failure:  func(f APIError) error { return &UpdateJobError{f} },
 }
 
-// UpdateJob updates a job's retries, its timeout or both.
+// UpdateJob updates a job's retries, timeout or priority. Omitted and null fields are unchanged. Only an activated job
+// has a timeout.
 //
 //	PATCH /v2/jobs/{jobKey}
 //
@@ -2690,8 +2691,8 @@ var opCreateProcessInstance = operation{
 	failure:  func(f APIError) error { return &CreateProcessInstanceError{f} },
 }
 
-// CreateProcessInstance starts a process instance by definition key, or by process id and optional version. With
-// awaitCompletion it responds when the instance has completed, with its variables.
+// CreateProcessInstance starts a process instance by definition key, or by process id and an optional version or
+// version tag. With awaitCompletion it responds when the instance has completed, with its variables.
 //
 //	POST /v2/process-instances
 //
@@ -2713,8 +2714,8 @@ var opCancelProcessInstancesBatchOperation = operation{
 	failure:  func(f APIError) error { return &CancelProcessInstancesBatchOperationError{f} },
 }
 
-// CancelProcessInstancesBatchOperation starts a batch operation that cancels all active instances that match the
-// filter.
+// CancelProcessInstancesBatchOperation starts a batch operation that cancels all active and suspended root instances
+// that match the filter.
 //
 //	POST /v2/process-instances/cancellation
 //
@@ -2753,8 +2754,8 @@ var opResolveIncidentsBatchOperation = operation{
 	failure:  func(f APIError) error { return &ResolveIncidentsBatchOperationError{f} },
 }
 
-// ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all instances that match the
-// filter.
+// ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all active instances that
+// match the filter. A job without retries gets one.
 //
 //	POST /v2/process-instances/incident-resolution
 //
@@ -2773,8 +2774,8 @@ var opMigrateProcessInstancesBatchOperation = operation{
 	failure:  func(f APIError) error { return &MigrateProcessInstancesBatchOperationError{f} },
 }
 
-// MigrateProcessInstancesBatchOperation starts a batch operation that moves all instances that match the filter to
-// another definition, by one plan.
+// MigrateProcessInstancesBatchOperation starts a batch operation that moves all active instances that match the filter
+// to another definition, by one plan.
 //
 //	POST /v2/process-instances/migration
 //
@@ -2794,7 +2795,7 @@ var opModifyProcessInstancesBatchOperation = operation{
 }
 
 // ModifyProcessInstancesBatchOperation starts a batch operation that moves tokens between elements in all matching
-// instances.
+// active instances.
 //
 //	POST /v2/process-instances/modification
 //
@@ -2814,7 +2815,7 @@ var opResumeProcessInstancesBatchOperation = operation{
 }
 
 // ResumeProcessInstancesBatchOperation starts a batch operation that resumes all suspended instances that match a
-// filter. The filter's state and parentProcessInstanceKey are ignored.
+// filter.
 //
 //	POST /v2/process-instances/resumption
 //
@@ -2855,7 +2856,7 @@ var opSuspendProcessInstancesBatchOperation = operation{
 }
 
 // SuspendProcessInstancesBatchOperation starts a batch operation that suspends all active instances that match a
-// filter. The filter's state and parentProcessInstanceKey are ignored.
+// filter.
 //
 //	POST /v2/process-instances/suspension
 //
@@ -2957,7 +2958,7 @@ var opDeleteProcessInstance = operation{
 	failure:  func(f APIError) error { return &DeleteProcessInstanceError{f} },
 }
 
-// DeleteProcessInstance removes the history of an finished instance.
+// DeleteProcessInstance removes the history of a finished instance.
 //
 //	POST /v2/process-instances/{processInstanceKey}/deletion
 //
@@ -2973,16 +2974,17 @@ func (c *Client) DeleteProcessInstance(ctx context.Context, processInstanceKey P
 var opResolveProcessInstanceIncidents = operation{
 	id: "resolveProcessInstanceIncidents", phrase: "resolve process instance incidents", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/incident-resolution",
 	safe: false, free: false, eventual: false,
-	failures: []int{400, 401, 403, 404, 500, 503},
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
 	failure:  func(f APIError) error { return &ResolveProcessInstanceIncidentsError{f} },
 }
 
-// ResolveProcessInstanceIncidents starts a batch operation that resolves all incidents of one instance.
+// ResolveProcessInstanceIncidents starts a batch operation that resolves all incidents of one instance and of its child
+// instances. A job without retries gets one.
 //
 //	POST /v2/process-instances/{processInstanceKey}/incident-resolution
 //
 // Documented errors have the type [*ResolveProcessInstanceIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403
-// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ResolveProcessInstanceIncidents(ctx context.Context, processInstanceKey ProcessInstanceKey, opts ...CallOption) (*BatchOperationCreatedResult, error) {
 	r := c.request(&opResolveProcessInstanceIncidents, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -3034,7 +3036,7 @@ func (c *Client) MigrateProcessInstance(ctx context.Context, processInstanceKey 
 var opModifyProcessInstance = operation{
 	id: "modifyProcessInstance", phrase: "modify process instance", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/modification",
 	safe: false, free: false, eventual: false,
-	failures: []int{400, 401, 403, 404, 500, 503},
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
 	failure:  func(f APIError) error { return &ModifyProcessInstanceError{f} },
 }
 
@@ -3044,7 +3046,7 @@ var opModifyProcessInstance = operation{
 //	POST /v2/process-instances/{processInstanceKey}/modification
 //
 // Documented errors have the type [*ModifyProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ModifyProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, body ProcessInstanceModificationInstruction, opts ...CallOption) error {
 	r := c.request(&opModifyProcessInstance, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))

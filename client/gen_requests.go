@@ -234,8 +234,8 @@ type AgentTool struct {
 }
 
 // AncestorScopeInstruction is the scope in which to activate, when there may be several: a given one, the source's
-// parent, or whichever can be inferred. It is one of [DirectAncestorKeyInstruction], [InferredAncestorKeyInstruction]
-// or [UseSourceParentKeyInstruction].
+// parent, or the source's nearest ancestor that encloses the target. It is one of [DirectAncestorKeyInstruction],
+// [InferredAncestorKeyInstruction] or [UseSourceParentKeyInstruction].
 type AncestorScopeInstruction interface {
 	isAncestorScopeInstruction()
 }
@@ -299,7 +299,7 @@ type AuditLogFilter struct {
 	// The username or client id of the actor.
 	ActorID   Filter[string]            `json:"actorId,omitzero"`
 	ActorType Filter[AuditLogActorType] `json:"actorType,omitzero"`
-	// The element of an agent that acted.
+	// The element of the agent or ad-hoc sub-process whose worker performed the operation.
 	AgentElementID Filter[string] `json:"agentElementId,omitzero"`
 	// The key or id of the affected entity.
 	EntityKey               Filter[AuditLogEntityKey]       `json:"entityKey,omitzero"`
@@ -461,7 +461,7 @@ type BatchOperationSearchQuery struct {
 
 // CancelProcessInstanceRequest is the request body of [Client.DeleteDecisionInstance].
 type CancelProcessInstanceRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -696,7 +696,7 @@ func (v DecisionEvaluationByKey) inTenant(c *Client) DecisionEvaluationInstructi
 type DecisionInstanceDeletionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter DecisionInstanceFilter `json:"filter"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -752,7 +752,7 @@ type DecisionRequirementsSearchQuery struct {
 
 // DeleteResourceRequest is the request body of [Client.DeleteResource].
 type DeleteResourceRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// Whether to remove the history of the instances as well.
 	DeleteHistory bool `json:"deleteHistory,omitzero"`
@@ -988,7 +988,7 @@ type IncidentProcessInstanceStatisticsByErrorQuery struct {
 
 // IncidentResolutionRequest is the request body of [Client.ResolveIncident].
 type IncidentResolutionRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1029,7 +1029,7 @@ type JobBatchUpdateRequest struct {
 	// The search conditions, all of which must match.
 	Filter    JobFilter    `json:"filter"`
 	Changeset JobChangeset `json:"changeset"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1236,7 +1236,7 @@ type JobTypeStatisticsQuery struct {
 // JobUpdateRequest is the request body of [Client.UpdateJob].
 type JobUpdateRequest struct {
 	Changeset JobChangeset `json:"changeset"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
 	JobLeaseToken string `json:"jobLeaseToken,omitzero"`
@@ -1504,7 +1504,7 @@ type ProcessInstanceBusinessIDAssignmentInstruction struct {
 type ProcessInstanceCancellationBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1527,7 +1527,7 @@ type ProcessInstanceCreationInstructionByKey struct {
 	// Instructions that apply while the instance runs.
 	RuntimeInstructions []ProcessInstanceCreationRuntimeInstruction `json:"runtimeInstructions,omitzero"`
 	TenantID            string                                      `json:"tenantId,omitzero"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// Whether to respond only when the instance has completed.
 	AwaitCompletion bool `json:"awaitCompletion,omitzero"`
@@ -1557,7 +1557,7 @@ type ProcessInstanceCreationInstructionByID struct {
 	ProcessDefinitionVersion int    `json:"processDefinitionVersion,omitzero"`
 	Variables                Object `json:"variables,omitzero"`
 	TenantID                 string `json:"tenantId,omitzero"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// Elements to start at, instead of the none start event.
 	StartInstructions []ProcessInstanceCreationStartInstruction `json:"startInstructions,omitzero"`
@@ -1591,7 +1591,7 @@ type ProcessInstanceCreationInstructionByVersionTag struct {
 	ProcessDefinitionVersionTag string `json:"processDefinitionVersionTag"`
 	Variables                   Object `json:"variables,omitzero"`
 	TenantID                    string `json:"tenantId,omitzero"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// Elements to start at, instead of the none start event.
 	StartInstructions []ProcessInstanceCreationStartInstruction `json:"startInstructions,omitzero"`
@@ -1650,7 +1650,7 @@ type ProcessInstanceCreationStartInstruction struct {
 type ProcessInstanceDeletionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1739,7 +1739,7 @@ type ProcessInstanceFilterFields struct {
 type ProcessInstanceIncidentResolutionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1755,7 +1755,7 @@ type ProcessInstanceMigrationBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter        ProcessInstanceFilter                      `json:"filter"`
 	MigrationPlan ProcessInstanceMigrationBatchOperationPlan `json:"migrationPlan"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1764,7 +1764,7 @@ type ProcessInstanceMigrationInstruction struct {
 	TargetProcessDefinitionKey ProcessDefinitionKey `json:"targetProcessDefinitionKey"`
 	// The mapping from source elements to target elements.
 	MappingInstructions []MigrateProcessInstanceMappingInstruction `json:"mappingInstructions,omitzero"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1784,13 +1784,13 @@ type ProcessInstanceModificationBatchOperationRequest struct {
 	Filter ProcessInstanceFilter `json:"filter"`
 	// The tokens to move.
 	MoveInstructions []ProcessInstanceModificationMoveBatchOperationInstruction `json:"moveInstructions,omitzero"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
 // ProcessInstanceModificationInstruction is the request body of [Client.ModifyProcessInstance].
 type ProcessInstanceModificationInstruction struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// The elements to activate.
 	ActivateInstructions []ProcessInstanceModificationActivateInstruction `json:"activateInstructions,omitzero"`
@@ -1842,7 +1842,7 @@ func (ProcessInstanceModificationTerminateByKeyInstruction) isProcessInstanceMod
 type ProcessInstanceResumptionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1859,7 +1859,7 @@ type ProcessInstanceSearchQuery struct {
 type ProcessInstanceSuspensionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1894,7 +1894,7 @@ type RestoreRequest struct {
 
 // ResumeProcessInstanceRequest is the request body of [Client.ResumeProcessInstance].
 type ResumeProcessInstanceRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -1970,7 +1970,7 @@ type SetVariableRequest struct {
 	Variables Object `json:"variables"`
 	// Whether to write the variables to this scope without propagating them.
 	Local bool `json:"local,omitzero"`
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
@@ -2021,7 +2021,7 @@ func (v SourceElementInstanceKeyInstruction) MarshalJSON() ([]byte, error) {
 
 // SuspendProcessInstanceRequest is the request body of [Client.SuspendProcessInstance].
 type SuspendProcessInstanceRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 

@@ -210,7 +210,7 @@ type AuditLogResult struct {
 	// The username or client id of the actor.
 	ActorID   Nullable[string]            `json:"actorId"`
 	ActorType Nullable[AuditLogActorType] `json:"actorType"`
-	// The element of an agent that acted.
+	// The element of the agent or ad-hoc sub-process whose worker performed the operation.
 	AgentElementID       Nullable[string]               `json:"agentElementId"`
 	TenantID             Nullable[string]               `json:"tenantId"`
 	Result               AuditLogResultEnum             `json:"result"`

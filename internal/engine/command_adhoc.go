@@ -30,7 +30,7 @@ func (c *ActivateActivities) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if n == nil || n.Element.Type != bpmn.AdHocSubProcess || n.Instance.Stage != state.Work || IsClosing(n) {
 		return nil, Reject(NotFound, "No ad-hoc sub-process with key %d is active.", c.AdHoc)
 	}
-	if len(c.Activities) == 0 {
+	if len(c.Activities) == 0 && !c.CancelRemaining {
 		return nil, Reject(InvalidArgument, "The field 'elements' must name at least one activity to start, but is empty.")
 	}
 	els, r := resolveAdHocActivities(n, c.Activities)
@@ -44,11 +44,11 @@ func (c *ActivateActivities) Execute(tx *Tx, _ Call) (any, *Rejection) {
 // resolveAdHocActivities looks up the requested activities and checks that n can activate them.
 func resolveAdHocActivities(n *Node, wanted []Activity) ([]*bpmn.Element, *Rejection) {
 	if n.Instance.Fulfilled && len(wanted) > 0 {
-		return nil, Reject(InvalidArgument,
+		return nil, Reject(InvalidState,
 			"Ad-hoc sub-process %d cannot activate elements: its completion condition is fulfilled.", n.Instance.Key)
 	}
 	if n.Instance.Interrupted {
-		return nil, Reject(InvalidArgument,
+		return nil, Reject(InvalidState,
 			"Ad-hoc sub-process %d cannot activate elements: an event sub-process has interrupted it.", n.Instance.Key)
 	}
 	var out []*bpmn.Element

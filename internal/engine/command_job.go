@@ -147,7 +147,7 @@ func (c *UpdateJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, r
 	}
 	if c.Timeout != nil && !j.Activated {
-		return nil, Reject(InvalidArgument, "The timeout of job %d cannot be changed: no worker has activated it.", c.Key)
+		return nil, Reject(InvalidState, "The timeout of job %d cannot be changed: no worker has activated it.", c.Key)
 	}
 	if c.Priority != nil {
 		j.State = jobPriorityUpdated

@@ -105,8 +105,21 @@ func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message, 
 	if m.CorrelationKey != "" {
 		tx.State.Messages.LockStart(m.Tenant, model.Definition.ID, m.CorrelationKey, n.Instance.Key)
 	}
+	emitStartCorrelation(tx, n, element, m)
 	tx.Lifecycle.startProcess(n, state.Start{Element: element, Variables: m.Variables})
 	return n.Instance.Key
+}
+
+// emitStartCorrelation records that m has created the process instance n at a start event.
+func emitStartCorrelation(tx *Tx, n *Node, element int32, m *state.Message) {
+	c := newCorrelation(tx, n, element)
+	c.MessageKey, c.MessageName, c.CorrelationKey, c.BusinessID = m.Key, m.Name, m.CorrelationKey, m.BusinessID
+	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
+		if s.Definition == c.DefinitionKey {
+			c.SubscriptionKey = s.Key
+		}
+	}
+	tx.Emit(c)
 }
 
 // startPendingMessage starts a process with the oldest message above after that waited for a start lock, which is free.

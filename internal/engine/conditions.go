@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
@@ -255,7 +256,7 @@ type ConditionalsEvaluated struct {
 }
 
 // Execute implements Command.
-func (c *EvaluateConditionals) Execute(tx *Tx, _ Call) (any, *Rejection) {
+func (c *EvaluateConditionals) Execute(tx *Tx, call Call) (any, *Rejection) {
 	tenant := TenantOrDefault(c.Tenant)
 	if c.DefinitionKey != 0 {
 		if d := tx.State.Deployments.Definition(c.DefinitionKey); d == nil || d.State != StateActive ||
@@ -263,18 +264,30 @@ func (c *EvaluateConditionals) Execute(tx *Tx, _ Call) (any, *Rejection) {
 			return nil, Reject(NotFound, "No process definition with key %d is deployed.", c.DefinitionKey)
 		}
 	}
-	out := &ConditionalsEvaluated{Key: tx.NewKey(), Tenant: tenant}
+	type match struct {
+		model *Model
+		start *bpmn.Element
+	}
+	var matches []match
 	for _, m := range conditionalStartModels(tx, c.DefinitionKey, tenant) {
 		for _, el := range m.Process.ConditionalStarts {
 			ok, f := tx.Expressions.evaluateBool(el.Condition.Expr, tenantJSONVariables{c.Variables, m.Definition.TenantID})
 			if f != nil || !ok {
 				continue
 			}
-			p := &state.Process{Tenant: m.Definition.TenantID, ProcessID: m.Definition.ID}
-			n := tx.Lifecycle.createInstance(m, p, 0)
-			tx.Lifecycle.startProcess(n, state.Start{Element: int32(el.Index), Variables: c.Variables})
-			out.Started = append(out.Started, createdReply(n, p))
+			// Only the evaluation shows on which processes the caller needs permission.
+			if r := call.Authorize(identity.Subject{ID: m.Definition.ID, Tenant: m.Definition.TenantID}); r != nil {
+				return nil, r
+			}
+			matches = append(matches, match{m, el})
 		}
+	}
+	out := &ConditionalsEvaluated{Key: tx.NewKey(), Tenant: tenant}
+	for _, m := range matches {
+		p := &state.Process{Tenant: m.model.Definition.TenantID, ProcessID: m.model.Definition.ID}
+		n := tx.Lifecycle.createInstance(m.model, p, 0)
+		tx.Lifecycle.startProcess(n, state.Start{Element: int32(m.start.Index), Variables: c.Variables})
+		out.Started = append(out.Started, createdReply(n, p))
 	}
 	return out, nil
 }

@@ -217,23 +217,6 @@ func (m *delivery) Handle(tx *Tx, from int32) {
 		return
 	}
 	from = s.Partition // the subscription may have been moved while the delivery was held
-	process := n.Instance.Process
-	correlation := &record.Correlation{
-		SubscriptionKey: s.Key,
-		MessageKey:      m.Message,
-		MessageName:     s.Name,
-		CorrelationKey:  s.CorrelationKey,
-		BusinessID:      s.BusinessID,
-		CorrelatedAt:    tx.now,
-		Partition:       tx.engine.opts.Partition,
-		DefinitionKey:   n.Model.Definition.Key,
-		DefinitionID:    n.Model.Definition.ID,
-		ProcessInstance: process,
-		RootInstance:    n.Instance.Root,
-		ElementInstance: n.Instance.Key,
-		ElementID:       n.Model.Process.Elements[m.Element].ID,
-		TenantID:        n.Model.Definition.TenantID,
-	}
 	// the rejection also deletes the subscription on the message's partition
 	if !tx.Subscriptions.canTrigger(n, m.Element) {
 		tx.State.Subscriptions.DeleteProcessSub(s)
@@ -241,8 +224,10 @@ func (m *delivery) Handle(tx *Tx, from int32) {
 		m.reject(tx, from)
 		return
 	}
-	correlation.Key = tx.NewKey()
-	tx.Emit(correlation)
+	c := newCorrelation(tx, n, m.Element)
+	c.MessageKey, c.MessageName, c.CorrelationKey, c.BusinessID = m.Message, s.Name, s.CorrelationKey, s.BusinessID
+	c.SubscriptionKey, c.ElementInstance = s.Key, n.Instance.Key
+	tx.Emit(c)
 	if s.Interrupting { // the response deletes it on the message's partition
 		tx.State.Subscriptions.DeleteProcessSub(s)
 	} else {
@@ -250,9 +235,24 @@ func (m *delivery) Handle(tx *Tx, from int32) {
 		tx.State.Subscriptions.PutProcessSub(s)
 	}
 	tx.Subscriptions.Emit(n, s, "CORRELATED")
-	tx.Send(from, &deliveryAccepted{Key: m.Key, Message: m.Message, Process: process, Open: !s.Interrupting,
+	tx.Send(from, &deliveryAccepted{Key: m.Key, Message: m.Message, Process: n.Instance.Process, Open: !s.Interrupting,
 		Backlog: m.Backlog})
 	tx.Subscriptions.trigger(n, m.Element, m.Variables)
+}
+
+// newCorrelation returns the record of a correlation to an event of n, without the message and the subscription.
+func newCorrelation(tx *Tx, n *Node, event int32) *record.Correlation {
+	return &record.Correlation{
+		Key:             tx.NewKey(),
+		CorrelatedAt:    tx.now,
+		Partition:       tx.engine.opts.Partition,
+		DefinitionKey:   n.Model.Definition.Key,
+		DefinitionID:    n.Model.Definition.ID,
+		ProcessInstance: n.Instance.Process,
+		RootInstance:    n.Instance.Root,
+		ElementID:       n.Model.Process.Elements[event].ID,
+		TenantID:        n.Model.Definition.TenantID,
+	}
 }
 
 // deliveryAccepted reports that an instance has consumed a message.

@@ -76,7 +76,10 @@ func (ins *Incidents) adjustCount(n *Node, delta int32) {
 }
 
 // ResolveIncident resolves an incident and retries the failed stage or job.
-type ResolveIncident struct{ Key int64 }
+type ResolveIncident struct {
+	Key        int64
+	GrantRetry bool // a job without retries gets one, instead of causing a rejection
+}
 
 // Execute implements Command.
 func (c *ResolveIncident) Execute(tx *Tx, _ Call) (any, *Rejection) {
@@ -91,7 +94,7 @@ func (c *ResolveIncident) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if n == nil {
 		return nil, Reject(NotFound, "The element of incident %d has ended.", c.Key)
 	}
-	if r := tx.Incidents.checkRetries(i); r != nil {
+	if r := tx.Incidents.ensureRetries(i, c.GrantRetry); r != nil {
 		return nil, r
 	}
 	tx.Incidents.Clear(n)
@@ -108,12 +111,17 @@ func (c *ResolveIncident) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	return nil, nil
 }
 
-// checkRetries rejects the resolution of an incident whose job has no retries left.
-func (ins *Incidents) checkRetries(i *record.Incident) *Rejection {
+// ensureRetries checks that the job of i, if any, has retries left. Otherwise it grants one or rejects the resolution.
+func (ins *Incidents) ensureRetries(i *record.Incident, grant bool) *Rejection {
 	if i.JobKey == 0 {
 		return nil
 	}
-	if j := ins.tx.State.Job(i.JobKey); j != nil && j.Retries <= 0 {
+	switch j := ins.tx.State.Job(i.JobKey); {
+	case j == nil || j.Retries > 0:
+	case grant:
+		j.Retries = 1
+		ins.tx.State.PutJob(j)
+	default:
 		return Reject(InvalidState, "Incident %d cannot be resolved: its job %d has no retries left. "+
 			"Give the job retries (PATCH /v2/jobs/%d) and resolve the incident again.", i.Key, j.Key, j.Key)
 	}

@@ -16,7 +16,7 @@ import (
 
 // SchemaVersion must be incremented with every change of MigrationScript. A change must keep the nodes of the previous
 // version working, so that nodes can be upgraded one at a time.
-const SchemaVersion = 3
+const SchemaVersion = 4
 
 // oldestSchemaVersion is the oldest version that can be upgraded.
 const oldestSchemaVersion = 3

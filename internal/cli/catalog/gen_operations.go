@@ -94,7 +94,7 @@ var operations = [...]Operation{
 			{Name: "timestamp", Kind: Time, Doc: "", Filter: true},
 			{Name: "actorId", Kind: Text, Doc: "The username or client id of the actor.", Filter: true, Like: true},
 			{Name: "actorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}},
-			{Name: "agentElementId", Kind: Text, Doc: "The element of an agent that acted.", Filter: true, Like: true},
+			{Name: "agentElementId", Kind: Text, Doc: "The element of the agent or ad-hoc sub-process whose worker performed the operation.", Filter: true, Like: true},
 			{Name: "entityKey", Kind: Text, Doc: "The key or id of the affected entity.", Filter: true},
 			{Name: "entityType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AUTHORIZATION", "BATCH", "DECISION", "GROUP", "INCIDENT", "JOB", "MAPPING_RULE", "PROCESS_INSTANCE", "RESOURCE", "ROLE", "TENANT", "USER", "USER_TASK", "VARIABLE", "CLIENT"}},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -418,14 +418,14 @@ var operations = [...]Operation{
 	{
 		ID: "deleteDecisionInstance", Method: "POST", Path: "/decision-instances/{decisionEvaluationKey}/deletion", Summary: "Delete a decision instance",
 		Body: []Field{
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
 		ID: "deleteDecisionInstancesBatchOperation", Method: "POST", Path: "/decision-instances/deletion", Summary: "Delete decision instances in a batch",
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -539,7 +539,7 @@ var operations = [...]Operation{
 		Body: []Field{
 			{Name: "variables", Kind: JSON, Doc: "", Required: true},
 			{Name: "local", Kind: Flag, Doc: "Whether to write the variables to this scope without propagating them."},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -713,7 +713,7 @@ var operations = [...]Operation{
 	{
 		ID: "resolveIncident", Method: "POST", Path: "/incidents/{incidentKey}/resolution", Summary: "Resolve an incident",
 		Body: []Field{
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -779,7 +779,7 @@ var operations = [...]Operation{
 			{Name: "retries", Kind: Number, Doc: "", Within: "changeset"},
 			{Name: "timeout", Kind: Number, Doc: "The new lock duration from now, in milliseconds.", Within: "changeset"},
 			{Name: "priority", Kind: Number, Doc: "The new priority: any 32-bit integer, higher first.", Within: "changeset"},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 			{Name: "jobLeaseToken", Kind: Text, Doc: "Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error."},
 		},
 	},
@@ -818,7 +818,7 @@ var operations = [...]Operation{
 			{Name: "retries", Kind: Number, Doc: "", Within: "changeset"},
 			{Name: "timeout", Kind: Number, Doc: "The new lock duration from now, in milliseconds.", Within: "changeset"},
 			{Name: "priority", Kind: Number, Doc: "The new priority: any 32-bit integer, higher first.", Within: "changeset"},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -1037,7 +1037,7 @@ var operations = [...]Operation{
 			{Name: "startInstructions", Kind: JSON, Doc: "Elements to start at, instead of the none start event."},
 			{Name: "runtimeInstructions", Kind: JSON, Doc: "Instructions that apply while the instance runs."},
 			{Name: "tenantId", Kind: Text, Doc: ""},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 			{Name: "awaitCompletion", Kind: Flag, Doc: "Whether to respond only when the instance has completed."},
 			{Name: "requestTimeout", Kind: Number, Doc: "How long to wait for the response, in milliseconds. Zero selects the server's default."},
 			{Name: "fetchVariables", Kind: Text, Doc: "The variables to return when awaiting; all of the root scope if omitted.", List: true},
@@ -1051,21 +1051,21 @@ var operations = [...]Operation{
 		ID: "cancelProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/cancellation", Summary: "Cancel process instances in a batch",
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
 		ID: "deleteProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/deletion", Summary: "Delete process instances in a batch",
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
 		ID: "resolveIncidentsBatchOperation", Method: "POST", Path: "/process-instances/incident-resolution", Summary: "Resolve incidents in a batch",
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -1073,7 +1073,7 @@ var operations = [...]Operation{
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "migrationPlan", Kind: JSON, Doc: "", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -1081,14 +1081,14 @@ var operations = [...]Operation{
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "moveInstructions", Kind: JSON, Doc: "The tokens to move.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
 		ID: "resumeProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/resumption", Summary: "Resume process instances in a batch",
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -1128,7 +1128,7 @@ var operations = [...]Operation{
 		ID: "suspendProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/suspension", Summary: "Suspend process instances in a batch",
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -1146,13 +1146,13 @@ var operations = [...]Operation{
 	{
 		ID: "cancelProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/cancellation", Summary: "Cancel a process instance",
 		Body: []Field{
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
 		ID: "deleteProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/deletion", Summary: "Delete a process instance",
 		Body: []Field{
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -1182,13 +1182,13 @@ var operations = [...]Operation{
 		Body: []Field{
 			{Name: "targetProcessDefinitionKey", Kind: Text, Doc: "", Required: true},
 			{Name: "mappingInstructions", Kind: JSON, Doc: "The mapping from source elements to target elements.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
 		ID: "modifyProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/modification", Summary: "Modify a process instance",
 		Body: []Field{
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 			{Name: "activateInstructions", Kind: JSON, Doc: "The elements to activate."},
 			{Name: "moveInstructions", Kind: JSON, Doc: "The tokens to move."},
 			{Name: "terminateInstructions", Kind: JSON, Doc: "The element instances to terminate."},
@@ -1197,7 +1197,7 @@ var operations = [...]Operation{
 	{
 		ID: "resumeProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/resumption", Summary: "Resume a process instance",
 		Body: []Field{
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -1212,7 +1212,7 @@ var operations = [...]Operation{
 	{
 		ID: "suspendProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/suspension", Summary: "Suspend a process instance",
 		Body: []Field{
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 		},
 	},
 	{
@@ -1241,7 +1241,7 @@ var operations = [...]Operation{
 	{
 		ID: "deleteResource", Method: "POST", Path: "/resources/{resourceKey}/deletion", Summary: "Delete a resource",
 		Body: []Field{
-			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "operationReference", Kind: Number, Doc: "A positive number that is accepted for compatibility. It is not stored and has no effect."},
 			{Name: "deleteHistory", Kind: Flag, Doc: "Whether to remove the history of the instances as well."},
 		},
 	},

@@ -9,7 +9,6 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -21,6 +20,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/dmn"
 	"github.com/tutti-io/tutti/internal/cli/lint"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 )
 
 func lintCommand() commandSpec {
@@ -126,8 +126,8 @@ func (r *lintInput) parse(file string) error {
 	if err != nil {
 		return err
 	}
-	switch strings.ToLower(filepath.Ext(file)) {
-	case ".bpmn", ".xml":
+	switch deployment.Extension(file, text) {
+	case ".bpmn":
 		model, err := bpmn.Parse(file, text, bpmn.Options{})
 		if err != nil {
 			return err

@@ -102,7 +102,7 @@ func (m *ItemRequest) Fields(c *codec.Codec) {
 // Handle implements engine.PartitionMessage.
 func (m *ItemRequest) Handle(tx *engine.Tx, from int32) {
 	result := &engine.BatchItemResult{Batch: m.Batch, Key: m.Key, State: record.BatchCompleted}
-	cmd := m.prepareCommand(tx)
+	cmd := m.command()
 	if c, ok := cmd.(*migration.MigrateInstance); ok {
 		// only queued steps can be migrated
 		if i := tx.Instances.Get(c.Key); i != nil && tx.Scheduler.HasPendingSteps(i.Root) {
@@ -153,21 +153,15 @@ func (m *ItemRequest) ReportFailure(tx *engine.Tx, from int32) {
 	})
 }
 
-// prepareCommand returns the single-item command. For a job incident it first gives the job one retry if it has none.
-func (m *ItemRequest) prepareCommand(tx *engine.Tx) engine.Command {
+// command returns the single-item command.
+func (m *ItemRequest) command() engine.Command {
 	var plan itemPlan
 	if err := codec.Decode(m.Plan, &plan); err != nil {
 		panic(err)
 	}
 	switch m.Type {
 	case record.BatchResolve:
-		if i := tx.State.Incident(m.Item); i != nil && i.JobKey != 0 {
-			if j := tx.State.Job(i.JobKey); j != nil && j.Retries <= 0 {
-				retries := int32(1)
-				_, _ = (&engine.UpdateJob{Key: j.Key, Retries: &retries}).Execute(tx, engine.Call{})
-			}
-		}
-		return &engine.ResolveIncident{Key: m.Item}
+		return &engine.ResolveIncident{Key: m.Item, GrantRetry: true}
 	case record.BatchSuspend:
 		return &engine.SuspendInstance{Key: m.Item}
 	case record.BatchResume:

@@ -57,7 +57,7 @@ func (c *ResolveInstanceIncidents) Execute(tx *engine.Tx, call engine.Call) (any
 			ProcessInstance: i.ProcessInstance, RootInstance: i.RootInstance, State: record.BatchCompleted,
 			ProcessedAt: tx.Now(), TenantID: i.TenantID, DefinitionID: i.DefinitionID}
 		o.Total++
-		resolve := &engine.ResolveIncident{Key: key}
+		resolve := &engine.ResolveIncident{Key: key, GrantRetry: true}
 		entries := audit.IncidentEntry(tx, key)
 		// The incident may belong to a called process, with other permissions.
 		itemCall := engine.Call{Caller: call.Caller, Operation: "resolveIncident"}
@@ -65,7 +65,7 @@ func (c *ResolveInstanceIncidents) Execute(tx *engine.Tx, call engine.Call) (any
 		if rejection == nil {
 			_, rejection = resolve.Execute(tx, engine.Call{})
 		}
-		if rejection != nil { // for example, a job without retries
+		if rejection != nil { // for example, a called instance is suspended
 			item.State, item.Error = record.BatchItemFailed, rejection.Error()
 			o.Failed++
 		} else {

@@ -38,7 +38,7 @@ func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
 		return businessIDEntry(tx, c.Key, c.BusinessID)
 	case *engine.CompleteJob:
 		if j := tx.State.Job(c.Key); j != nil {
-			return businessIDEntry(tx, j.ProcessInstance, c.BusinessID)
+			return withAgent(tx, businessIDEntry(tx, j.ProcessInstance, c.BusinessID), j)
 		}
 	case *engine.CreateAgent:
 		return agentEntry(tx, &c.AgentReport, "create agent instance")
@@ -88,6 +88,19 @@ func agentEntry(tx *engine.Tx, report *engine.AgentReport, description string) [
 	entries := audit.InstanceEntry(tx, report.ElementInstance)
 	if entries != nil {
 		entries[0].EntityKey, entries[0].JobKey, entries[0].Description = audit.FormatKey(report.Job), report.Job, description
+	}
+	return withAgent(tx, entries, tx.State.Job(report.Job))
+}
+
+// withAgent attributes entries to the element of j if the job is that of an agent or an ad-hoc sub-process. j may be
+// nil.
+func withAgent(tx *engine.Tx, entries []record.Audit, j *record.Job) []record.Audit {
+	if j == nil || entries == nil || j.ProcessInstance != entries[0].ProcessInstance {
+		return entries
+	}
+	d := tx.State.Deployments.Definition(j.DefinitionKey)
+	if j.JobKind == "AD_HOC_SUB_PROCESS" || j.JobKind == "BPMN_ELEMENT" && d != nil && d.AgentKey(j.ElementID) != 0 {
+		entries[0].AgentElementID = j.ElementID
 	}
 	return entries
 }

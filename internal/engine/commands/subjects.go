@@ -132,10 +132,10 @@ func correlationSubjects(tx *engine.Tx, c *engine.CorrelateMessage) (all []ident
 	return all
 }
 
-// conditionalSubjects returns the process of a definition, or all processes for key 0.
+// conditionalSubjects returns the process of a definition, or nil for key 0. The command authorizes the matches.
 func conditionalSubjects(tx *engine.Tx, definition int64) []identity.Subject {
 	if definition == 0 {
-		return allProcesses[:1]
+		return nil
 	}
 	return processSubject(tx, "", definition)
 }

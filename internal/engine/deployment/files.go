@@ -89,10 +89,20 @@ func (c *Deploy) Size() (bytes int) {
 	return bytes
 }
 
+// Extension returns the lowercase extension that determines how a file is parsed. For a BPMN model that is named *.xml
+// it returns ".bpmn".
+func Extension(name string, content []byte) string {
+	extension := strings.ToLower(path.Ext(name))
+	if extension == ".xml" && modelExtension(content) == "bpmn" {
+		return ".bpmn"
+	}
+	return extension
+}
+
 // parse parses f according to its extension and returns the ids that must be unique within the deployment.
 func (f *File) parse() (ids []string, err error) {
-	switch strings.ToLower(path.Ext(f.Name)) {
-	case ".bpmn", ".xml":
+	switch Extension(f.Name, f.Content) {
+	case ".bpmn":
 		f.kind, f.id = record.ResourceBPMN, f.Name
 		if f.Processes, err = bpmn.Parse(f.Name, f.Content, bpmn.Options{Supported: engine.SupportsElement}); err != nil {
 			return nil, err

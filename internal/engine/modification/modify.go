@@ -42,7 +42,7 @@ type Termination struct {
 type Movement struct {
 	From Termination
 	To   Activation
-	// UseSourceScope activates the target in the scope instance of the source.
+	// UseSourceScope activates the target below the nearest ancestor of the source that encloses the target.
 	UseSourceScope bool
 }
 

@@ -36,6 +36,7 @@ type Audit struct {
 	RelatedKey      string
 	ChannelType     string // MCP, or empty for a direct API call
 	ToolName        string // the MCP tool
+	AgentElementID  string // the element of the AI agent that performed the operation
 }
 
 // Kind implements Record.
@@ -78,4 +79,5 @@ func (r *Audit) Fields(c *codec.Codec) {
 	c.String(&r.RelatedKey)
 	c.String(&r.ChannelType)
 	c.String(&r.ToolName)
+	c.String(&r.AgentElementID)
 }

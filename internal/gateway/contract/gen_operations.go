@@ -3101,7 +3101,8 @@ type Handlers struct {
 	ActivateJobs func(ctx context.Context, in *ActivateJobsInput) (*JobActivationResult, error)
 	// SearchJobs finds jobs in every state.
 	SearchJobs func(ctx context.Context, in *SearchJobsInput) (*JobSearchQueryResult, error)
-	// UpdateJob updates a job's retries, its timeout or both.
+	// UpdateJob updates a job's retries, timeout or priority. Omitted and null fields are unchanged. Only an activated job
+	// has a timeout.
 	UpdateJob func(ctx context.Context, in *UpdateJobInput) error
 	// CompleteJob completes a job with its result variables, and continues the process instance.
 	CompleteJob func(ctx context.Context, in *CompleteJobInput) error
@@ -3161,31 +3162,31 @@ type Handlers struct {
 	GetProcessDefinitionXML func(ctx context.Context, in *GetProcessDefinitionXMLInput) (*Raw, error)
 	// GetProcessDefinitionInstanceVersionStatistics counts the active instances of one process, by its versions.
 	GetProcessDefinitionInstanceVersionStatistics func(ctx context.Context, in *GetProcessDefinitionInstanceVersionStatisticsInput) (*ProcessDefinitionInstanceVersionStatisticsQueryResult, error)
-	// CreateProcessInstance starts a process instance by definition key, or by process id and optional version. With
-	// awaitCompletion it responds when the instance has completed, with its variables.
+	// CreateProcessInstance starts a process instance by definition key, or by process id and an optional version or
+	// version tag. With awaitCompletion it responds when the instance has completed, with its variables.
 	CreateProcessInstance func(ctx context.Context, in *CreateProcessInstanceInput) (*CreateProcessInstanceResult, error)
-	// CancelProcessInstancesBatchOperation starts a batch operation that cancels all active instances that match the
-	// filter.
+	// CancelProcessInstancesBatchOperation starts a batch operation that cancels all active and suspended root instances
+	// that match the filter.
 	CancelProcessInstancesBatchOperation func(ctx context.Context, in *CancelProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
 	// DeleteProcessInstancesBatchOperation starts a batch operation that removes the history of all finished instances that
 	// match the filter.
 	DeleteProcessInstancesBatchOperation func(ctx context.Context, in *DeleteProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
-	// ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all instances that match the
-	// filter.
+	// ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all active instances that
+	// match the filter. A job without retries gets one.
 	ResolveIncidentsBatchOperation func(ctx context.Context, in *ResolveIncidentsBatchOperationInput) (*BatchOperationCreatedResult, error)
-	// MigrateProcessInstancesBatchOperation starts a batch operation that moves all instances that match the filter to
-	// another definition, by one plan.
+	// MigrateProcessInstancesBatchOperation starts a batch operation that moves all active instances that match the filter
+	// to another definition, by one plan.
 	MigrateProcessInstancesBatchOperation func(ctx context.Context, in *MigrateProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
 	// ModifyProcessInstancesBatchOperation starts a batch operation that moves tokens between elements in all matching
-	// instances.
+	// active instances.
 	ModifyProcessInstancesBatchOperation func(ctx context.Context, in *ModifyProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
 	// ResumeProcessInstancesBatchOperation starts a batch operation that resumes all suspended instances that match a
-	// filter. The filter's state and parentProcessInstanceKey are ignored.
+	// filter.
 	ResumeProcessInstancesBatchOperation func(ctx context.Context, in *ResumeProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
 	// SearchProcessInstances finds process instances, active and finished.
 	SearchProcessInstances func(ctx context.Context, in *SearchProcessInstancesInput) (*ProcessInstanceSearchQueryResult, error)
 	// SuspendProcessInstancesBatchOperation starts a batch operation that suspends all active instances that match a
-	// filter. The filter's state and parentProcessInstanceKey are ignored.
+	// filter.
 	SuspendProcessInstancesBatchOperation func(ctx context.Context, in *SuspendProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
 	// GetProcessInstance returns one process instance.
 	GetProcessInstance func(ctx context.Context, in *GetProcessInstanceInput) (*ProcessInstanceResult, error)
@@ -3196,9 +3197,10 @@ type Handlers struct {
 	GetProcessInstanceCallHierarchy func(ctx context.Context, in *GetProcessInstanceCallHierarchyInput) (*GetProcessInstanceCallHierarchyResult, error)
 	// CancelProcessInstance terminates a root process instance, including its child instances.
 	CancelProcessInstance func(ctx context.Context, in *CancelProcessInstanceInput) error
-	// DeleteProcessInstance removes the history of an finished instance.
+	// DeleteProcessInstance removes the history of a finished instance.
 	DeleteProcessInstance func(ctx context.Context, in *DeleteProcessInstanceInput) error
-	// ResolveProcessInstanceIncidents starts a batch operation that resolves all incidents of one instance.
+	// ResolveProcessInstanceIncidents starts a batch operation that resolves all incidents of one instance and of its child
+	// instances. A job without retries gets one.
 	ResolveProcessInstanceIncidents func(ctx context.Context, in *ResolveProcessInstanceIncidentsInput) (*BatchOperationCreatedResult, error)
 	// SearchProcessInstanceIncidents finds incidents of an instance and of the instances it called.
 	SearchProcessInstanceIncidents func(ctx context.Context, in *SearchProcessInstanceIncidentsInput) (*IncidentSearchQueryResult, error)
@@ -4031,7 +4033,7 @@ var Operations = [...]Operation{
 		ID: "activateAdHocSubProcessActivities", Method: "POST", Path: "/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation", FullPath: "/v2/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation",
 		Tag: "Ad-hoc sub-process", Summary: "Activate elements of an ad-hoc sub-process", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
-		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.ActivateAdHocSubProcessActivities != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveEmpty(ctx, q, 204, h.ActivateAdHocSubProcessActivities)
@@ -4080,7 +4082,7 @@ var Operations = [...]Operation{
 		ID: "createElementInstanceVariables", Method: "PUT", Path: "/element-instances/{elementInstanceKey}/variables", FullPath: "/v2/element-instances/{elementInstanceKey}/variables",
 		Tag: "Element instance", Summary: "Set variables of an element instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
-		Statuses: []int{204, 400, 401, 403, 404, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
+		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.CreateElementInstanceVariables != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveEmpty(ctx, q, 204, h.CreateElementInstanceVariables)
@@ -4805,7 +4807,7 @@ var Operations = [...]Operation{
 	{
 		ID: "resolveProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incident-resolution", FullPath: "/v2/process-instances/{processInstanceKey}/incident-resolution",
 		Tag: "Process instance", Summary: "Resolve the incidents of a process instance", Since: "8.9",
-		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
+		Statuses: []int{200, 400, 401, 403, 404, 409, 500, 503}, Success: 200, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.ResolveProcessInstanceIncidents != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveJSON(ctx, q, 200, false, h.ResolveProcessInstanceIncidents)
@@ -4835,7 +4837,7 @@ var Operations = [...]Operation{
 		ID: "modifyProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/modification", FullPath: "/v2/process-instances/{processInstanceKey}/modification",
 		Tag: "Process instance", Summary: "Modify a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
-		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		isImplemented: func(h *Handlers) bool { return h.ModifyProcessInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveEmpty(ctx, q, 204, h.ModifyProcessInstance)

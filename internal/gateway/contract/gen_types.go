@@ -307,7 +307,7 @@ type AgentTool struct {
 }
 
 // AncestorScopeInstruction is the scope in which to activate, when there may be several: a given one, the source's
-// parent, or whichever can be inferred.
+// parent, or the source's nearest ancestor that encloses the target.
 // AncestorScopeType selects the variant: "direct", "inferred", "sourceParent".
 type AncestorScopeInstruction struct {
 	AncestorScopeType Opt[string]
@@ -326,7 +326,7 @@ type AuditLogFilter struct {
 	// The username or client id of the actor.
 	ActorID   Filter[string]
 	ActorType Filter[AuditLogActorType]
-	// The element of an agent that acted.
+	// The element of the agent or ad-hoc sub-process whose worker performed the operation.
 	AgentElementID Filter[string]
 	// The key or id of the affected entity.
 	EntityKey               Filter[string]
@@ -367,7 +367,7 @@ type AuditLogResult struct {
 	// The username or client id of the actor.
 	ActorID   Opt[string]
 	ActorType Opt[AuditLogActorType]
-	// The element of an agent that acted.
+	// The element of the agent or ad-hoc sub-process whose worker performed the operation.
 	AgentElementID       Opt[string]
 	TenantID             Opt[string]
 	Result               AuditLogResultEnum
@@ -621,7 +621,7 @@ type CamundaUserResult struct {
 }
 
 type CancelProcessInstanceRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -1076,7 +1076,7 @@ type DecisionEvaluationInstruction struct {
 type DecisionInstanceDeletionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter DecisionInstanceFilter
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -1191,7 +1191,7 @@ type DecisionRequirementsSearchQueryResult struct {
 }
 
 type DeleteResourceRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 	// Whether to remove the history of the instances as well.
 	DeleteHistory bool
@@ -1715,7 +1715,7 @@ type IncidentProcessInstanceStatisticsByErrorResult struct {
 }
 
 type IncidentResolutionRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -1776,7 +1776,7 @@ type JobBatchUpdateRequest struct {
 	// The search conditions, all of which must match.
 	Filter    JobFilter
 	Changeset JobChangeset
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -2028,7 +2028,7 @@ type JobTypeStatisticsQueryResult struct {
 
 type JobUpdateRequest struct {
 	Changeset JobChangeset
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 	// Identifies one activation of a leased job. Only the latest token can complete or fail the job or throw an error.
 	JobLeaseToken Opt[string]
@@ -2526,7 +2526,7 @@ type ProcessInstanceCallHierarchyEntry struct {
 type ProcessInstanceCancellationBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -2542,7 +2542,7 @@ type ProcessInstanceCreationInstruction struct {
 	// Instructions that apply while the instance runs.
 	RuntimeInstructions []ProcessInstanceCreationRuntimeInstruction
 	TenantID            Opt[string]
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 	// Whether to respond only when the instance has completed.
 	AwaitCompletion bool
@@ -2573,7 +2573,7 @@ type ProcessInstanceCreationStartInstruction struct {
 type ProcessInstanceDeletionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -2662,7 +2662,7 @@ type ProcessInstanceFilterFields struct {
 type ProcessInstanceIncidentResolutionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -2676,7 +2676,7 @@ type ProcessInstanceMigrationBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter        ProcessInstanceFilter
 	MigrationPlan ProcessInstanceMigrationBatchOperationPlan
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -2684,7 +2684,7 @@ type ProcessInstanceMigrationInstruction struct {
 	TargetProcessDefinitionKey ProcessDefinitionKey
 	// The mapping from source elements to target elements.
 	MappingInstructions []MigrateProcessInstanceMappingInstruction
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -2700,12 +2700,12 @@ type ProcessInstanceModificationBatchOperationRequest struct {
 	Filter ProcessInstanceFilter
 	// The tokens to move.
 	MoveInstructions []ProcessInstanceModificationMoveBatchOperationInstruction
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
 type ProcessInstanceModificationInstruction struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 	// The elements to activate.
 	ActivateInstructions []ProcessInstanceModificationActivateInstruction
@@ -2767,7 +2767,7 @@ type ProcessInstanceResult struct {
 type ProcessInstanceResumptionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -2802,7 +2802,7 @@ type ProcessInstanceSequenceFlowsQueryResult struct {
 type ProcessInstanceSuspensionBatchOperationRequest struct {
 	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -2889,7 +2889,7 @@ type RestoreStatusResponse struct {
 }
 
 type ResumeProcessInstanceRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -3044,7 +3044,7 @@ type SetVariableRequest struct {
 	Variables JSON
 	// Whether to write the variables to this scope without propagating them.
 	Local bool
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 
@@ -3079,7 +3079,7 @@ type StatusMetric struct {
 }
 
 type SuspendProcessInstanceRequest struct {
-	// A caller-defined number for tracing the effects of the request.
+	// A positive number that is accepted for compatibility. It is not stored and has no effect.
 	OperationReference Opt[int64]
 }
 

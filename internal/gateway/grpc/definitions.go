@@ -153,12 +153,10 @@ func (g *Gateway) EvaluateDecision(
 	ctx context.Context, r *protocol.EvaluateDecisionRequest,
 ) (*protocol.EvaluateDecisionResponse, error) {
 	body := fields{
-		"decisionDefinitionId": r.DecisionId,
-		"variables":            rawJSON(r.Variables),
-		"tenantId":             nonZero(r.TenantId),
-	}
-	if r.DecisionKey != 0 {
-		body["decisionDefinitionId"], body["decisionDefinitionKey"] = nil, formatKey(r.DecisionKey)
+		"decisionDefinitionId":  nonZero(r.DecisionId),
+		"decisionDefinitionKey": positiveKey(r.DecisionKey),
+		"variables":             rawJSON(r.Variables),
+		"tenantId":              nonZero(r.TenantId),
 	}
 	var e client.EvaluateDecisionResult
 	err := g.call(ctx, http.MethodPost, "/decision-definitions/evaluation", body, &e)

@@ -21,11 +21,8 @@ func creationBody(r *protocol.CreateProcessInstanceRequest) fields {
 		"tags":               nonEmpty(r.Tags),
 		"businessId":         deref(r.BusinessId),
 	}
-	if r.ProcessDefinitionKey != 0 {
-		body["processDefinitionKey"] = formatKey(r.ProcessDefinitionKey)
-	} else {
-		body["processDefinitionId"], body["processDefinitionVersion"] = r.BpmnProcessId, nonZero(r.Version)
-	}
+	body["processDefinitionKey"] = positiveKey(r.ProcessDefinitionKey)
+	body["processDefinitionId"], body["processDefinitionVersion"] = nonZero(r.BpmnProcessId), nonZero(r.Version)
 	var starts, runtime []fields
 	for _, i := range r.StartInstructions {
 		starts = append(starts, fields{"elementId": i.ElementId})
@@ -127,16 +124,20 @@ func (g *Gateway) ModifyProcessInstance(
 	for _, i := range r.ActivateInstructions {
 		activate = append(activate, fields{
 			"elementId":                  i.ElementId,
-			"ancestorElementInstanceKey": nonZeroKey(i.AncestorElementInstanceKey),
+			"ancestorElementInstanceKey": positiveKey(i.AncestorElementInstanceKey),
 			"variableInstructions":       variableInstructions(i.VariableInstructions),
 		})
 	}
 	for _, i := range r.MoveInstructions {
-		move = append(move, moveInstruction(i))
+		instruction, err := moveInstruction(i)
+		if err != nil {
+			return nil, err
+		}
+		move = append(move, instruction)
 	}
 	for _, i := range r.TerminateInstructions {
 		terminate = append(terminate, fields{
-			"elementInstanceKey": nonZeroKey(i.ElementInstanceKey),
+			"elementInstanceKey": positiveKey(i.ElementInstanceKey),
 			"elementId":          nonZero(i.ElementId),
 		})
 	}
@@ -158,30 +159,34 @@ func variableInstructions(list []*protocol.ModifyProcessInstanceRequest_Variable
 	return nonEmpty(out)
 }
 
-func moveInstruction(i *protocol.ModifyProcessInstanceRequest_MoveInstruction) fields {
+func moveInstruction(i *protocol.ModifyProcessInstanceRequest_MoveInstruction) (fields, error) {
+	source := fields{"sourceType": "byId", "sourceElementId": nonZero(i.SourceElementId)}
+	if key := positiveKey(i.SourceElementInstanceKey); key != nil {
+		source["sourceType"], source["sourceElementInstanceKey"] = "byKey", key
+	}
 	out := fields{
 		"targetElementId":          i.TargetElementId,
 		"variableInstructions":     variableInstructions(i.VariableInstructions),
-		"sourceElementInstruction": fields{"sourceType": "byId", "sourceElementId": i.SourceElementId},
+		"sourceElementInstruction": source,
 	}
-	if i.SourceElementInstanceKey != 0 {
-		out["sourceElementInstruction"] = fields{
-			"sourceType":               "byKey",
-			"sourceElementInstanceKey": formatKey(i.SourceElementInstanceKey),
-		}
+	var scopes []fields
+	if key := positiveKey(i.AncestorElementInstanceKey); key != nil {
+		scopes = append(scopes, fields{"ancestorScopeType": "direct", "ancestorElementInstanceKey": key})
 	}
-	switch {
-	case i.AncestorElementInstanceKey != 0:
-		out["ancestorScopeInstruction"] = fields{
-			"ancestorScopeType":          "direct",
-			"ancestorElementInstanceKey": formatKey(i.AncestorElementInstanceKey),
-		}
-	case i.InferAncestorScopeFromSourceHierarchy:
-		out["ancestorScopeInstruction"] = fields{"ancestorScopeType": "inferred"}
-	case i.UseSourceParentKeyAsAncestorScopeKey:
-		out["ancestorScopeInstruction"] = fields{"ancestorScopeType": "sourceParent"}
+	if i.InferAncestorScopeFromSourceHierarchy {
+		scopes = append(scopes, fields{"ancestorScopeType": "inferred"})
 	}
-	return out
+	if i.UseSourceParentKeyAsAncestorScopeKey {
+		scopes = append(scopes, fields{"ancestorScopeType": "sourceParent"})
+	}
+	if len(scopes) > 1 {
+		return nil, status.Error(codes.InvalidArgument, "a move instruction may set only one of ancestorElementInstanceKey, "+
+			"inferAncestorScopeFromSourceHierarchy and useSourceParentKeyAsAncestorScopeKey")
+	}
+	if len(scopes) == 1 {
+		out["ancestorScopeInstruction"] = scopes[0]
+	}
+	return out, nil
 }
 
 // MigrateProcessInstance moves a process instance to another process definition.
@@ -239,7 +244,7 @@ func (g *Gateway) EvaluateConditional(
 	err := g.call(ctx, http.MethodPost, "/conditionals/evaluation", fields{
 		"variables":            rawJSON(r.Variables),
 		"tenantId":             nonZero(r.TenantId),
-		"processDefinitionKey": nonZeroKey(r.GetProcessDefinitionKey()),
+		"processDefinitionKey": positiveKey(r.GetProcessDefinitionKey()),
 	}, &found)
 	out := &protocol.EvaluateConditionalResponse{
 		ConditionalEvaluationKey: parseKey(found.ConditionalEvaluationKey),

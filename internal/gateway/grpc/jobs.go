@@ -206,19 +206,18 @@ func (g *Gateway) CompleteJob(
 
 // jobResult converts the result of a task listener job or an ad-hoc sub-process job.
 func jobResult(r *protocol.JobResult) fields {
-	if r.GetType() == "adHocSubProcess" || len(r.ActivateElements) > 0 {
-		elements := make([]fields, len(r.ActivateElements))
-		for i, e := range r.ActivateElements {
-			elements[i] = fields{"elementId": e.ElementId, "variables": rawJSON(e.Variables)}
-		}
-		return fields{
-			"type":                           "adHocSubProcess",
-			"activateElements":               elements,
-			"isCompletionConditionFulfilled": deref(r.IsCompletionConditionFulfilled),
-			"isCancelRemainingInstances":     deref(r.IsCancelRemainingInstances),
-		}
+	var elements []fields
+	for _, e := range r.ActivateElements {
+		elements = append(elements, fields{"elementId": e.ElementId, "variables": rawJSON(e.Variables)})
 	}
-	out := fields{"type": "userTask", "denied": deref(r.Denied), "deniedReason": deref(r.DeniedReason)}
+	out := fields{
+		"type":                           nonZero(r.GetType()),
+		"denied":                         deref(r.Denied),
+		"deniedReason":                   deref(r.DeniedReason),
+		"activateElements":               nonEmpty(elements),
+		"isCompletionConditionFulfilled": deref(r.IsCompletionConditionFulfilled),
+		"isCancelRemainingInstances":     deref(r.IsCancelRemainingInstances),
+	}
 	if c := r.Corrections; c != nil {
 		corrections := fields{
 			"assignee":     deref(c.Assignee),

@@ -48,17 +48,19 @@ type itemFinder func(ctx context.Context, q search.Query, newest int64) (items [
 
 // finderFor returns the item finder for a batch operation type.
 func (bh batchHandlers) finderFor(kind string) itemFinder {
+	inState := search.Condition{Field: "state", Op: search.In, Values: applicableStates[kind]}
+	if len(inState.Values) == 1 {
+		inState.Op = search.Eq
+	}
 	switch kind {
 	case record.BatchCancel:
-		return bh.instanceFinder(isRunning, search.Condition{
+		return bh.instanceFinder(inState, search.Condition{
 			Field:  "parentProcessInstanceKey",
 			Op:     search.Exists,
 			Values: []any{false},
 		})
-	case record.BatchResume:
-		return bh.instanceFinder(equals("state", "SUSPENDED"))
 	case record.BatchResolve:
-		return bh.incidentFinder(bh.instanceFinder(equals("state", "ACTIVE"), equals("hasIncident", true)))
+		return bh.incidentFinder(bh.instanceFinder(inState, equals("hasIncident", true)))
 	case record.BatchDelete:
 		return bh.instanceFinder(search.Condition{Field: "state", Op: search.In, Values: []any{"COMPLETED", "TERMINATED"}})
 	case record.BatchUpdateJobs:
@@ -66,7 +68,7 @@ func (bh batchHandlers) finderFor(kind string) itemFinder {
 	case record.BatchDeleteDecisions:
 		return bh.findDecisionInstances
 	}
-	return bh.instanceFinder(equals("state", "ACTIVE"))
+	return bh.instanceFinder(inState)
 }
 
 // ResumeBatchOperations resumes the item searches that a restart interrupted. Call it once after opening the cluster.

@@ -3,7 +3,6 @@ package rest
 import (
 	"context"
 	"net/http"
-	"slices"
 	"strconv"
 
 	"github.com/tutti-io/tutti/internal/engine"
@@ -24,11 +23,7 @@ func (bh batchHandlers) register(h *contract.Handlers) {
 	h.CancelProcessInstancesBatchOperation = func(
 		ctx context.Context, in *contract.CancelProcessInstancesBatchOperationInput,
 	) (*contract.BatchOperationCreatedResult, error) {
-		q := instanceQuery(&in.Body.Filter)
-		if err := rejectEndedStates(q); err != nil {
-			return nil, err
-		}
-		return bh.create(ctx, &batchop.Create{Type: record.BatchCancel}, q)
+		return bh.create(ctx, &batchop.Create{Type: record.BatchCancel}, instanceQuery(&in.Body.Filter))
 	}
 	h.ResolveIncidentsBatchOperation = func(
 		ctx context.Context, in *contract.ResolveIncidentsBatchOperationInput,
@@ -103,24 +98,6 @@ func equals(field string, value any) search.Condition {
 	return search.Condition{Field: field, Op: search.Eq, Values: []any{value}}
 }
 
-// matchesEverything reports whether q restricts nothing. An empty $or branch matches every row.
-func matchesEverything(q search.Query) bool {
-	isEmpty := func(conditions []search.Condition) bool { return len(conditions) == 0 }
-	return isEmpty(q.Conditions) && (len(q.Or) == 0 || slices.ContainsFunc(q.Or, isEmpty))
-}
-
-// rejectEmptyStrings returns a 400 problem if q selects by an empty string. That is usually an unset variable of the
-// caller, and it would match every row that has no value in the field.
-func rejectEmptyStrings(q search.Query) error {
-	for _, c := range append(slices.Concat(q.Or...), q.Conditions...) {
-		if (c.Op == search.Eq || c.Op == search.In || c.Op == search.Like) && slices.Contains(c.Values, "") {
-			return invalidField("filter", "must not compare "+c.Field+" with an empty string in a batch operation: "+
-				`set a value, or use {"$exists": false} to select items without one`)
-		}
-	}
-	return nil
-}
-
 func instanceQuery(filter *contract.ProcessInstanceFilter) search.Query {
 	return search.FromRequest(&contract.ProcessInstanceSearchQuery{Filter: filter})
 }
@@ -136,10 +113,7 @@ func (bh batchHandlers) create(
 func (bh batchHandlers) createWithFinder(
 	ctx context.Context, cmd *batchop.Create, q search.Query, find itemFinder,
 ) (*contract.BatchOperationCreatedResult, error) {
-	if matchesEverything(q) {
-		return nil, invalidField("filter", "must have at least one condition, because an empty filter selects everything")
-	}
-	if err := rejectEmptyStrings(q); err != nil {
+	if err := checkBatchFilter(cmd.Type, q); err != nil {
 		return nil, err
 	}
 	key, err := execute[int64](ctx, bh.api, cmd)

@@ -3,6 +3,7 @@ package rest
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -76,6 +77,17 @@ func newAgentReport(
 }
 
 func checkHistoryItem(path string, item *contract.AgentInstanceHistoryItem) error {
+	if strings.TrimSpace(item.HistoryItemID) == "" {
+		return contract.NewViolation(path+".historyItemId", "must not be blank")
+	}
+	if item.SystemPrompt != nil && len(item.SystemPrompt) == 0 {
+		return contract.NewViolation(path+".systemPrompt", "must not be empty: omit it to keep the system prompt")
+	}
+	if item.Role != contract.AgentInstanceHistoryRoleConfiguration && (item.Model.Value() != "" ||
+		item.Provider.Value() != "" || item.SystemPrompt != nil || len(item.Tools) > 0 || item.Limits != nil) {
+		return contract.NewViolation(path+".role",
+			"must be CONFIGURATION in an item with model, provider, systemPrompt, tools or limits, found %s", item.Role)
+	}
 	if len(item.ToolCalls) > maxItemToolCalls {
 		return contract.NewViolation(path+".toolCalls", "must have at most %d items, found %d",
 			maxItemToolCalls, len(item.ToolCalls))

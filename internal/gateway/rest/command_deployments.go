@@ -45,7 +45,7 @@ func (a *API) createDeployment(
 	return deploymentResult(out), nil
 }
 
-// readDeployment reads the "resources" and "tenantId" parts of a deployment form.
+// readDeployment reads the part "tenantId" of a deployment form, and the files in all other parts.
 func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*deployment.File, err error) {
 	remaining := a.options.DeploymentLimit
 	for {
@@ -65,19 +65,15 @@ func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*de
 				Detail: fmt.Sprintf("The files of a deployment exceed the total limit of %d bytes. "+
 					"Deploy them in parts, or raise the limit in the settings.", a.options.DeploymentLimit)}
 		}
-		switch part.FormName() {
-		case "resources":
-			if part.FileName() == "" {
-				return "", nil, invalidField("resources", "must be files with names, but one has no file name")
-			}
-			if len(files) == maxDeploymentFiles {
-				return "", nil, invalidField("resources", fmt.Sprintf("may be at most %d files", maxDeploymentFiles))
-			}
-			files = append(files, &deployment.File{Name: part.FileName(), Content: content})
-		case "tenantId":
+		switch {
+		case part.FormName() == "tenantId":
 			tenant = string(content)
+		case part.FileName() == "":
+			return "", nil, invalidField(part.FormName(), "must be a file with a name, or the part tenantId")
+		case len(files) == maxDeploymentFiles:
+			return "", nil, invalidField("resources", fmt.Sprintf("may be at most %d files", maxDeploymentFiles))
 		default:
-			return "", nil, invalidField(part.FormName(), "is not a valid part of a deployment; expected resources and tenantId")
+			files = append(files, &deployment.File{Name: part.FileName(), Content: content})
 		}
 	}
 	if len(files) == 0 {

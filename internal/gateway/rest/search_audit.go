@@ -97,5 +97,6 @@ func toAudit(r *record.Audit) contract.AuditLogResult {
 		RelatedEntityKey:        contract.NonZero(r.RelatedKey),
 		InboundChannelType:      contract.NonZero(r.ChannelType),
 		InboundChannelToolName:  contract.NonZero(r.ToolName),
+		AgentElementID:          contract.NonZero(r.AgentElementID),
 	}
 }

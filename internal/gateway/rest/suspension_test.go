@@ -89,14 +89,11 @@ func TestBatchSuspension(t *testing.T) {
 		expectCounts(t, s.awaitBatchOperation(created), items, items, 0)
 	}
 	s.changeInstance(keys[0], "suspension")
-	expectItems("suspension", `{"state":"COMPLETED"}`, 7)
-	expectItems("resumption", `{"processDefinitionId":"child","parentProcessInstanceKey":"1","state":"ACTIVE"}`, 4)
+	expectItems("suspension", `{"state":"ACTIVE"}`, 7)
+	expectItems("resumption", `{"processDefinitionId":"child"}`, 4)
 	s.runScript(`POST /process-instances/search {"filter":{"state":"SUSPENDED"}} -> 200 "totalItems":4
 		POST /audit-logs/search {"filter":{"operationType":"RESUME"}} -> 200 "RESUME_PROCESS_INSTANCE"
-		POST /process-instances/suspension {"filter":{"parentProcessInstanceKey":"1"}} -> 400 would select all
-		POST /process-instances/resumption {"filter":{}} -> 400
-		POST /process-instances/cancellation {"filter":{"state":"COMPLETED"}} -> 400 found COMPLETED
-		POST /process-instances/cancellation {"filter":{"state":{"$in":["ACTIVE","TERMINATED"]}}} -> 400`)
+		POST /process-instances/resumption {"filter":{}} -> 400`)
 	s.changeInstance(keys[0], "resumption")
 	expectItems("cancellation", `{"state":"ACTIVE"}`, 1)
 	s.changeInstance(keys[1], "resumption")

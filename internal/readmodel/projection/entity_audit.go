@@ -35,6 +35,7 @@ var Audits = defineTable(record.KindAudit, "audit", func(r *record.Audit, c *col
 	c.String("related_key", "relatedEntityKey", &r.RelatedKey)
 	c.Interned("channel", "inboundChannelType", &r.ChannelType)
 	c.String("tool", "inboundChannelToolName", &r.ToolName)
+	c.String("agent_element", "agentElementId", &r.AgentElementID)
 },
 	fullIndex("instance", "process_instance", 500_000, 5),
 	partialIndex("channel IS NOT NULL", "channel", "channel", 10_000, 10_000),

@@ -292,6 +292,7 @@ func (w *dataset) addElementChildren(e record.ElementInstance) {
 		w.audits = append(w.audits, record.Audit{
 			ChannelType:     pick(w, "", "MCP"),
 			ToolName:        w.word(),
+			AgentElementID:  w.word(),
 			Key:             key,
 			Operation:       pick(w, "ASSIGN", "UPDATE", "COMPLETE"),
 			EntityType:      "USER_TASK",

@@ -143,5 +143,4 @@ func newClusterVariableEntity(rows *projection.Rows[record.ClusterVariable]) *en
 }
 
 // audits is the searchable entity for audit log entries.
-var audits = newEntity("audit entries", projection.Audits, byProcess(ReadProcessInstance),
-	nullableField("agentElementId", kindString, "CAST(NULL AS TEXT)")) // not recorded yet
+var audits = newEntity("audit entries", projection.Audits, byProcess(ReadProcessInstance))

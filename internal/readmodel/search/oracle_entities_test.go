@@ -318,7 +318,7 @@ func (w *dataset) auditRows() *oracle[record.Audit] {
 		"tenantId":                func(r *T) any { return r.TenantID },
 		"entityDescription":       func(r *T) any { return r.Description },
 		"formKey":                 func(r *T) any { return nilIfZero(r.FormKey) },
-		"agentElementId":          func(*T) any { return nil },
+		"agentElementId":          func(r *T) any { return r.AgentElementID },
 		"jobKey":                  func(r *T) any { return nilIfZero(r.JobKey) },
 		"deploymentKey":           func(r *T) any { return nilIfZero(r.DeploymentKey) },
 		"resourceKey":             func(r *T) any { return nilIfZero(r.ResourceKey) },
