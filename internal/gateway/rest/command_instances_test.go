@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/tutti-io/tutti/internal/cluster"
 )
 
 func TestCreationSelectsTheDefinition(t *testing.T) {
@@ -64,7 +66,7 @@ func TestCreationAwaitsCompletion(t *testing.T) {
 	s.run(quick + `,"fetchVariables":[]} -> 200 "variables":{"x":1,"y":2}
 		` + quick + `,"fetchVariables":["y"]} -> 200 "variables":{"y":2}`)
 
-	// The instance is known to exist before the request gives up: its job was activated.
+	// A wrong choice of the timeout makes the first request wait for an hour.
 	const slow = `{"processDefinitionId":"p","awaitCompletion":true`
 	for body, server := range map[string]*testServer{
 		slow + `,"requestTimeout":500}`: s.withOptions(APIOptions{RequestTimeout: time.Hour}),
@@ -283,4 +285,15 @@ func TestContractListsConflictsOfSuspendedInstances(t *testing.T) {
 		POST /jobs/<j>/completion {} -> 409 suspended
 		POST /jobs/<j>/failure {} -> 409 suspended
 		POST /jobs/<j>/error {"errorCode":"e"} -> 409 suspended`)
+}
+
+func TestChildInstancesDoNotHoldBusinessIDs(t *testing.T) {
+	s := commandScript{open(t, cluster.Options{UniqueBusinessIDs: true}, APIOptions{}), map[string]string{}}
+	s.deployModel("q", startChain("a"), jobTask("a"))
+	s.deployModel("p", startChain("call"), callOf("q"))
+	s.run(`
+		POST /process-instances {"processDefinitionId":"p","businessId":"B"} -> 200
+		search process-instances {"processDefinitionId":"q"} -> [{"businessId":"B"}]
+		POST /process-instances {"processDefinitionId":"q","businessId":"B"} -> 200
+		POST /process-instances {"processDefinitionId":"q","businessId":"B"} -> 409`)
 }

@@ -105,3 +105,14 @@ func TestConditionalEvaluationNeedsPermissionOnMatchingProcesses(t *testing.T) {
 		POST /conditionals/evaluation {"variables":{"x":2}} -> 200 {"processInstances":[{"processInstanceKey":"@i"}]}`)
 	s.run(`search process-instances {} -> [{"processInstanceKey":"<i>"}]`)
 }
+
+func TestConditionalEvaluationStaysInItsTenant(t *testing.T) {
+	server := openMultiTenant(t)
+	s := commandScript{server.as("ada"), map[string]string{}}
+	s.deployModel("p", conditionalStart("one", "=x > 1"), jobTask("a"))
+	commandScript{server.withOptions(APIOptions{Protected: true, Tenants: true}).as("ada"), s.keys}.run(`
+		PUT /tenants/red/users/ada -> 204
+		POST /conditionals/evaluation {"variables":{"x":2},"tenantId":"red"} -> 200 {"tenantId":"red","processInstances":[]}
+		POST /conditionals/evaluation {"variables":{"x":2},"tenantId":"red","processDefinitionKey":"<p-definition>"} -> 404
+		POST /conditionals/evaluation {"variables":{"x":2},"tenantId":"<default>"} -> 200 {"processInstances":[{}]}`)
+}
