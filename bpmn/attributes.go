@@ -50,6 +50,7 @@ func (pb *processBuilder) readAttributes(e *Element, n *node) {
 	case e.Type == AdHocSubProcess:
 		pb.readAdHoc(e, n)
 	}
+	pb.warnIgnoredMappings(e, n)
 }
 
 func (pb *processBuilder) readProcessAttributes(n *node) {
@@ -227,6 +228,7 @@ func (pb *processBuilder) readCallActivity(e *Element, n *node) {
 		pb.addf(n, "a call activity needs zeebe:calledElement in its extension elements, which names the process")
 		return
 	}
+	pb.checkBooleans(c, "propagateAllParentVariables", "propagateAllChildVariables")
 	e.Called = &CalledElement{
 		ProcessID:          pb.requiredExpression(c, "processId", c.attr("processId"), staticOrFEEL),
 		PropagateAllParent: boolAttr(c, "propagateAllParentVariables", true),

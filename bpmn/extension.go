@@ -33,12 +33,15 @@ var singletonExtensions = map[string]bool{
 	"jobPriorityDefinition": true,
 }
 
-// extension returns the named zeebe extension element of n, or nil.
-func extension(n *node, name string) *node {
+// extension returns the named zeebe extension element of n, or nil, and marks it as read.
+func extension(n *node, name string) (found *node) {
 	if ext := n.child("extensionElements"); ext != nil {
-		return ext.childIn(spaceZeebe, name)
+		found = ext.childIn(spaceZeebe, name)
 	}
-	return nil
+	if found != nil {
+		found.isRead = true
+	}
+	return found
 }
 
 // checkExtensions rejects duplicate singleton extensions.
@@ -61,6 +64,7 @@ func eachZeebeChild(n *node, name string, f func(c *node)) {
 	}
 	for c := n.first; c != nil; c = c.next {
 		if c.space == spaceZeebe && c.name == name {
+			c.isRead = true
 			f(c)
 		}
 	}

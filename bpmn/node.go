@@ -46,6 +46,7 @@ type node struct {
 	// outer is the element that flows connect to, and inner is the scope of the node's children. They differ for
 	// multi-instance activities and ad-hoc sub-processes.
 	outer, inner *Element
+	isRead       bool // a zeebe element that the builder has used
 }
 
 type attr struct {
@@ -71,6 +72,11 @@ func (n *node) lookupAttr(name string) (string, bool) {
 
 // is reports whether n is the BPMN element of that name.
 func (n *node) is(name string) bool { return n.space == spaceBPMN && n.name == name }
+
+// isExecutable reports whether n is an executable process or inside one.
+func (n *node) isExecutable() bool {
+	return n.process != nil && boolAttr(n.process, "isExecutable", false)
+}
 
 // child finds the first child of that name in the BPMN namespace.
 func (n *node) child(name string) *node { return n.childIn(spaceBPMN, name) }

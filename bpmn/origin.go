@@ -1,6 +1,7 @@
 package bpmn
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/xmlread"
@@ -18,30 +19,59 @@ var otherEngines = map[string]string{
 type origin struct {
 	otherEngine string
 	isCamunda8  bool
+	// declaresZeebe is set if the root declares the zeebe namespace and does not name Camunda 7 as its platform.
+	declaresZeebe bool
+	// lost lists the extensions of other engines in executable processes without which the process behaves differently.
+	lost problems
 }
+
+// harmlessExtensions are the extensions of other engines that do not change which work is done, or by whom.
+var harmlessExtensions = strings.Fields(`async asyncAfter asyncBefore asyncLeave diagramRelationId errorMessage
+	exclusive failedJobRetryTimeCycle formFieldValidation historyTimeToLive isStartableInTasklist jobPriority
+	modelerTemplate modelerTemplateVersion properties taskPriority versionTag`)
 
 // detectOrigin records what e reveals about the file's origin, and warns about the extensions of other engines.
 func (d *document) detectOrigin(e *xmlread.Element) {
 	d.origin.isCamunda8 = d.origin.isCamunda8 || e.Space == uriZeebe
-	d.checkForeignExtension(e.Space, e.Name)
+	if e.Root {
+		d.origin.declaresZeebe = e.Declares(uriZeebe)
+	}
+	d.checkForeignExtension(e, e.Space, e.Name, true)
 	for _, a := range e.Attributes {
 		switch {
 		case !e.Root:
-			d.checkForeignExtension(a.Space, a.Name)
+			d.checkForeignExtension(e, a.Space, a.Name, a.Value != "")
 		case a.Name == "executionPlatform" && a.Value == "Camunda Cloud":
 			d.origin.isCamunda8 = true
 		case a.Name == "executionPlatform" && a.Value == "Camunda Platform":
-			d.origin.otherEngine = "Camunda 7"
+			d.origin.otherEngine, d.origin.declaresZeebe = "Camunda 7", false
 		case a.Name == "targetNamespace" && strings.Contains(a.Value, "flowable.org"):
 			d.origin.otherEngine = "Flowable"
 		}
 	}
 }
 
-func (d *document) checkForeignExtension(uri, name string) {
-	if engine := otherEngines[uri]; engine != "" {
-		d.origin.otherEngine = engine
-		d.warnings.addf(d.current, "the %s extension '%s' has no effect", engine, clip(name))
+// checkForeignExtension records the element e, or one of its attributes, if uri belongs to another engine.
+func (d *document) checkForeignExtension(e *xmlread.Element, uri, name string, hasValue bool) {
+	engine := otherEngines[uri]
+	if engine == "" || d.current == nil {
+		return
+	}
+	d.origin.otherEngine = engine
+	at := *d.current
+	at.line = e.Line
+	d.warnings.addf(&at, "the %s extension '%s' has no effect", engine, clip(name))
+	if hasValue && at.isExecutable() && !slices.Contains(harmlessExtensions, name) {
+		d.origin.lost.addf(&at, "the %s extension '%s' is not supported; replace it with a zeebe: extension or remove it",
+			engine, clip(name))
+	}
+}
+
+// rejectUnconverted rejects a model of another engine that would run differently without its extensions. In a Camunda 8
+// model, such extensions are left over from the conversion, and remain warnings.
+func (b *builder) rejectUnconverted() {
+	if o := b.doc.origin; !o.isCamunda8 && !o.declaresZeebe && !b.opts.SkipValidation {
+		b.Problems = append(b.Problems, o.lost.Problems...)
 	}
 }
 

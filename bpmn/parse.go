@@ -42,6 +42,7 @@ func Parse(name string, data []byte, opts Options) (*Definitions, error) {
 	if len(d.Processes) == 0 {
 		b.addf(nil, "the file contains no executable process; at least one process must have isExecutable=\"true\"")
 	}
+	b.rejectUnconverted()
 	b.explainOrigin()
 	if err := b.Err(); err != nil {
 		return nil, err

@@ -13,8 +13,10 @@ func (b *builder) checkNames() {
 		if !knownElements[n.name] {
 			b.addf(n, "<%s> is not an element of BPMN 2.0", clip(n.name))
 		}
-		if n.process != nil && boolAttr(n.process, "isExecutable", false) {
+		if n.isExecutable() {
 			b.checkAttributes(n)
+			b.checkBooleans(n, "cancelActivity", "cancelRemainingInstances", "isForCompensation", "isInterrupting",
+				"isSequential", "triggeredByEvent")
 		}
 		n = n.nextInPreorder(root)
 	}
@@ -29,6 +31,15 @@ func (b *builder) checkAttributes(n *node) {
 	for _, a := range n.attrs {
 		if a.space == spaceNone && !strings.Contains(allowed, " "+a.name+" ") {
 			b.addf(n, "<%s> has the attribute '%s', which BPMN 2.0 does not allow there", n.name, clip(a.name))
+		}
+	}
+}
+
+// checkBooleans rejects values that boolAttr would replace with the default.
+func (b *builder) checkBooleans(n *node, names ...string) {
+	for _, name := range names {
+		if v := n.attr(name); v != "" && boolAttr(n, name, true) != boolAttr(n, name, false) && !b.opts.SkipValidation {
+			b.addf(n, "%s is '%s'; expected true or false", name, clip(v))
 		}
 	}
 }

@@ -69,10 +69,31 @@ func checkZeebeElement(n *node, warnings *problems) bool {
 		warnings.addf(n, "the extension has no effect here; move it into <%s>", parent)
 		return false
 	}
+	if n.parent.name == "extensionElements" && n.isExecutable() && !n.isRead && n.name != "properties" {
+		warnings.addf(n, "the extension has no effect on this element; change the element's type or remove the extension")
+		return false
+	}
+	if n.name == "conditionalFilter" && n.attr("variableNames") != "" {
+		warnings.addf(n, "variableNames has no effect: a change of any variable that the condition reads evaluates it")
+	}
 	for _, a := range n.attrs {
 		if a.space == spaceNone && a.name != "id" && !slices.Contains(strings.Fields(known.attributes), a.name) {
 			warnings.addf(n, "the attribute '%s' is unknown and has no effect; check its spelling", clip(a.name))
 		}
 	}
 	return true
+}
+
+// warnIgnoredMappings warns about the variable mappings of e that are never applied.
+func (b *builder) warnIgnoredMappings(e *Element, n *node) {
+	switch {
+	case (e.Type.IsGateway() || e.Type == ManualTask || e.Type == UndefinedTask) && len(e.Inputs)+len(e.Outputs) > 0:
+		b.doc.warnings.addf(n,
+			"variable mappings have no effect on a gateway, manual task or undefined task; use a script task")
+	case (e.Type == StartEvent || e.Type == BoundaryEvent) && len(e.Inputs) > 0:
+		b.doc.warnings.addf(n, "input mappings have no effect on a start or boundary event; use output mappings")
+	case (e.Type == EndEvent || e.Type == IntermediateThrowEvent) && len(e.Inputs) > 0 &&
+		e.Event != MessageEvent && e.Event != SignalEvent:
+		b.doc.warnings.addf(n, "input mappings have no effect on an event that throws neither a message nor a signal")
+	}
 }

@@ -21,6 +21,7 @@ func TestWarnings(t *testing.T) {
 		`<zeebe:assignmentDefinition assignee="${a}"/>`:   "JUEL",
 		`<zeebe:ioMaping><zeebe:input/></zeebe:ioMaping>`: "zeebe:ioMaping: the extension is unknown",
 		`<zeebe:input source="=1" target="a"/>`:           "move it into <ioMapping>",
+		`<zeebe:taskDefinition type="a"/>`:                "zeebe:taskDefinition: the extension has no effect on this element",
 		`<camunda:formData/>`:                             "Camunda 7 extension 'formData'",
 	} {
 		d, err := parseWithNamespaces(`camunda:diagramRelationId="1"`,
@@ -48,6 +49,72 @@ func TestErrorsNameTheOriginOfAModel(t *testing.T) {
 		_, err := parseWithNamespaces(c.root, c.elements)
 		if err == nil || !strings.Contains(err.Error(), c.want) || strings.Contains(err.Error(), c.unwanted) {
 			t.Errorf("%s: got %v, want %q without %q", c.elements, err, c.want, c.unwanted)
+		}
+	}
+}
+
+func TestExtensionsWithoutEffect(t *testing.T) {
+	const input = `<extensionElements><zeebe:ioMapping><zeebe:input source="=1" target="a"/></zeebe:ioMapping></extensionElements>`
+	for elements, want := range map[string]string{
+		`<task id="t"><extensionElements><zeebe:taskDefinition type="a"/></extensionElements></task>`: "no effect on this element",
+		`<parallelGateway id="g">` + input + `</parallelGateway>`:                                     "no effect on a gateway",
+		`<endEvent id="e">` + input + `</endEvent>`:                                                   "throws neither",
+		`<subProcess id="u"><startEvent id="v">` + input + `</startEvent></subProcess>`:               "no effect on a start",
+		`<intermediateCatchEvent id="c"><conditionalEventDefinition><extensionElements>
+			<zeebe:conditionalFilter variableNames="a"/></extensionElements><condition>=b</condition>
+			</conditionalEventDefinition></intermediateCatchEvent>`: "variableNames has no effect",
+	} {
+		d, err := parseWithNamespaces("", elements)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(d.Warnings) != 1 || !strings.Contains(d.Warnings[0].Message, want) {
+			t.Errorf("%s: got %v, want %q", elements, d.Warnings, want)
+		}
+	}
+}
+
+func TestInvalidBooleansAreRejected(t *testing.T) {
+	for elements, want := range map[string]string{
+		`<subProcess id="u" triggeredByEvent="no"><startEvent id="v"/></subProcess>`: "triggeredByEvent is 'no'",
+		`<callActivity id="c"><extensionElements><zeebe:calledElement processId="q" propagateAllChildVariables="False"/>
+			</extensionElements></callActivity>`: "propagateAllChildVariables is 'False'",
+	} {
+		if _, err := parseWithNamespaces("", elements); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestUnconvertedModelsAreRejected(t *testing.T) {
+	const (
+		camunda  = `xmlns:x="http://camunda.org/schema/1.0/bpmn"`
+		zeebe    = ` xmlns:zeebe="http://camunda.org/schema/zeebe/1.0"`
+		assignee = `<userTask id="t" x:assignee="ada"/>`
+		listener = "<userTask id=\"t\"><extensionElements>\n<x:taskListener class=\"A\"/></extensionElements></userTask>"
+	)
+	for _, c := range []struct{ root, elements, want string }{
+		{camunda, assignee, "line 2, userTask 't': the Camunda 7 extension 'assignee' is not supported"},
+		{camunda, listener, "line 3, userTask 't': extensionElements: the Camunda 7 extension 'taskListener'"},
+		{`xmlns:x="http://operaton.org/schema/1.0/bpmn"`, assignee, "Operaton extension 'assignee'"},
+		{`xmlns:x="http://activiti.org/bpmn"`, assignee, "Activiti extension 'assignee'"},
+		{camunda + zeebe + ` executionPlatform="Camunda Platform"`, assignee, "extension 'assignee'"},
+		{camunda + zeebe, assignee, ""},
+		{camunda, `<userTask id="t" x:asyncBefore="true" x:assignee=""/>`, ""},
+		{camunda, `</process><process id="sketch">` + assignee, ""},
+	} {
+		model := []byte(`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" ` + c.root + `>
+			<process id="p" isExecutable="true" x:historyTimeToLive="180"><startEvent id="s"/>` + c.elements +
+			`</process></definitions>`)
+		d, err := Parse("m.bpmn", model, Options{})
+		switch {
+		case c.want == "" && (err != nil || len(d.Warnings) < 2):
+			t.Errorf("%s: got %v, want only warnings", c.elements, err)
+		case c.want != "" && !strings.Contains(fmt.Sprint(err), c.want):
+			t.Errorf("%s: got %v, want %q", c.elements, err, c.want)
+		}
+		if _, err := Parse("m.bpmn", model, Options{SkipValidation: true}); err != nil {
+			t.Errorf("%s: a model that is already deployed cannot be read: %v", c.elements, err)
 		}
 	}
 }

@@ -73,7 +73,7 @@ func (t *table) match(r *run, s *scope, inputs []feel.Value) ([]int, error) {
 // ruleMatches reports whether all input entries of a rule match.
 func (t *table) ruleMatches(r *run, s *scope, rule int, inputs []feel.Value) (bool, error) {
 	for i, cell := range t.rules[rule].cells {
-		if ok, err := r.cellMatches(cell, s, &inputs[i]); err != nil || !ok {
+		if ok, err := r.cellMatches(cell, s, t.inputs[i].variable, &inputs[i]); err != nil || !ok {
 			return false, err
 		}
 	}

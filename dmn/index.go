@@ -211,7 +211,8 @@ func (x *index) filterCandidates(t *table, r *run, s *scope, candidates bitset, 
 					continue
 				}
 				var err error
-				if matches, err = r.cellMatches(t.rules[rule].cells[c], s, &inputs[c]); err != nil {
+				matches, err = r.cellMatches(t.rules[rule].cells[c], s, t.inputs[c].variable, &inputs[c])
+				if err != nil {
 					return nil, err
 				}
 			}

@@ -207,10 +207,14 @@ func (p *evalState) preferLimitError(err error) error {
 	return err
 }
 
-// cellMatches evaluates an input entry. A nil entry matches everything.
-func (r *run) cellMatches(cell *feel.Expression, s *scope, input *feel.Value) (bool, error) {
+// cellMatches evaluates an input entry. A nil entry matches everything. variable optionally names the input.
+func (r *run) cellMatches(cell *feel.Expression, s *scope, variable string, input *feel.Value) (bool, error) {
 	if cell == nil {
 		return true, nil
+	}
+	if variable != "" {
+		s = newScope(s, 1)
+		s.put(variable, *input)
 	}
 	v, err := r.evalFEEL(cell, s, input)
 	ok, _ := v.AsBool()

@@ -19,6 +19,7 @@ type table struct {
 type tableInput struct {
 	id, name string
 	expr     *feel.Expression
+	variable string // optional name of the input's value in the entries of its column
 }
 
 type tableOutput struct {
@@ -88,7 +89,10 @@ func (b *builder) table(n *node, at string) logic {
 }
 
 func (b *builder) input(n *node, at string) tableInput {
-	in := tableInput{id: n.attr("id"), name: n.attr("label")}
+	in := tableInput{id: n.attr("id"), name: n.attr("label"), variable: n.attr("inputVariable")}
+	if in.variable != "" {
+		b.doc.declared[in.variable] = true
+	}
 	e := n.child("inputExpression")
 	if e == nil {
 		b.addf(n, at, "the input has no input expression")

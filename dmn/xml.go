@@ -2,6 +2,7 @@ package dmn
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/tutti-io/tutti/internal/xmlread"
 )
@@ -10,6 +11,9 @@ const (
 	maxBytes = 16 << 20
 	uriZeebe = "http://camunda.org/schema/zeebe/1.0"
 )
+
+// inputVariableSpaces are the namespaces of Camunda 7 and Operaton, which define the attribute inputVariable.
+var inputVariableSpaces = []string{"http://camunda.org/schema/1.0/dmn", "http://operaton.org/schema/1.0/dmn"}
 
 // versions maps model namespaces to DMN versions.
 var versions = map[string]string{
@@ -34,7 +38,7 @@ const (
 type node struct {
 	space    namespace
 	name     string
-	attrs    []xmlread.Attribute // those without a namespace
+	attrs    []xmlread.Attribute // those without a namespace, and inputVariable
 	text     []byte
 	line     int // where its start tag ends
 	textLine int // where its text begins, 0 without any
@@ -135,7 +139,7 @@ func (d *document) End() { d.current = d.current.parent }
 func (d *document) appendNode(s namespace, e *xmlread.Element) {
 	n := &node{space: s, name: e.Name, line: e.Line, parent: d.current}
 	for _, a := range e.Attributes {
-		if a.Space == "" {
+		if a.Space == "" || a.Name == "inputVariable" && slices.Contains(inputVariableSpaces, a.Space) {
 			n.attrs = append(n.attrs, a)
 		}
 	}

@@ -37,6 +37,18 @@ type Element struct {
 	Attributes  []Attribute // valid during the call; declarations of namespaces are not among them
 	Line        int         // where its start tag ends
 	Root        bool
+
+	bound map[string]string // prefix to namespace
+}
+
+// Declares reports whether a prefix is bound to the namespace uri at the element. It is valid during the call.
+func (e *Element) Declares(uri string) bool {
+	for _, bound := range e.bound {
+		if bound == uri {
+			return true
+		}
+	}
+	return false
 }
 
 // Attribute is an attribute of an element.
@@ -166,6 +178,7 @@ func (r *reader) handleStartTag(t xml.StartElement) error {
 		line, _ := r.dec.InputPos()
 		e := &r.element
 		e.Space, e.Name, e.Raw, e.Line, e.Root = uri, t.Name.Local, rawName(t.Name), line, len(r.open) == 1
+		e.bound = r.bound
 		if wanted, err := r.b.Begin(e); wanted || err != nil {
 			return err
 		}

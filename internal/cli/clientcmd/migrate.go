@@ -182,7 +182,7 @@ func fetchProcess(ctx context.Context, s *session, key client.ProcessDefinitionK
 	if err != nil {
 		return nil, err
 	}
-	model, err := bpmn.Parse(id, xml.Or(nil), bpmn.Options{})
+	model, err := bpmn.Parse(id, xml.Or(nil), bpmn.Options{SkipValidation: true})
 	if err != nil {
 		return nil, err
 	}

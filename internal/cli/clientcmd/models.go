@@ -16,6 +16,7 @@ import (
 
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/internal/cli/ignore"
+	"github.com/tutti-io/tutti/internal/cli/lint"
 )
 
 func modelCommands() []commandSpec {
@@ -111,6 +112,11 @@ func deploy(ctx context.Context, s *session, paths []string, tenant string) erro
 	response, err := s.client.CreateDeployment(ctx, client.CreateDeploymentRequest{TenantID: tenant, Resources: resources})
 	if err != nil {
 		return err
+	}
+	if files, err := parseModels(paths); err == nil { // the deployment has succeeded in any case
+		for _, warning := range lint.DeploymentWarnings(files.models, files.decisions) {
+			s.hintf("Warning: %s", warning)
+		}
 	}
 	if s.json {
 		return s.printJSON(response)

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
@@ -43,6 +44,13 @@ uncaught error creates an incident at the end event.
 Catch the error on an enclosing sub-process, or use a none end event. Ignore this warning if a
 calling process catches the error at its call activity.`,
 	check: checkUncaughtError,
+}, {
+	Name: "single-compensation", Title: "An activity has one compensation handler",
+	Description: `Only one handler runs when an activity is compensated: that of its first compensation boundary
+event. If that event has several associations, the last one counts.
+
+Keep one boundary event and one association, and put the steps into a sub-process that is the handler.`,
+	check: checkSingleCompensation,
 }, ignoredExtensionRule, unquotedWordRule, overlappingRulesRule, {
 	Name: "no-disconnected", Title: "Every element can be reached",
 	Description: `No path leads from a start event to this element, so it never runs. Usually a sequence flow is
@@ -126,6 +134,21 @@ func isErrorCaught(e *bpmn.Element) bool {
 		}
 	}
 	return false
+}
+
+// checkSingleCompensation reports the compensation handlers that never run because their activity has another one.
+func checkSingleCompensation(c *pass) {
+	isUsed := map[*bpmn.Element]bool{}
+	for _, e := range c.flowNodes() {
+		if i := slices.IndexFunc(e.Boundaries, func(b *bpmn.Element) bool { return b.Handler != nil }); i >= 0 {
+			isUsed[e.Boundaries[i].Handler] = true
+		}
+	}
+	for _, e := range c.flowNodes() {
+		if e.ForCompensation && !isUsed[e] {
+			c.report(e, "never runs: no activity has it as its only compensation handler")
+		}
+	}
 }
 
 // checkMissingProcess reports calls to processes that are not among the linted ones, if several are linted.

@@ -47,6 +47,17 @@ func toFindings(rule string, problems []bpmn.Problem, skipped []string) (found [
 	return found
 }
 
+// DeploymentWarnings returns the parsers' warnings, which are those that the server logs for a deployment.
+func DeploymentWarnings(models []*bpmn.Definitions, decisions []*dmn.Requirements) (found []Finding) {
+	for _, m := range models {
+		found = append(found, toFindings(ignoredExtensionRule.Name, m.Warnings, nil)...)
+	}
+	for _, m := range decisions {
+		found = append(found, toFindings(unquotedWordRule.Name, m.Warnings, nil)...)
+	}
+	return found
+}
+
 // ErrorFindings returns the problems of an invalid BPMN or DMN file as findings with the rule name "error".
 func ErrorFindings(invalid *bpmn.InvalidError) []Finding {
 	problems := slices.Clone(invalid.Problems)

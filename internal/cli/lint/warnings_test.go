@@ -83,3 +83,31 @@ func TestOverlappingRules(t *testing.T) {
 		}
 	}
 }
+
+func TestSeveralCompensationHandlers(t *testing.T) {
+	boundary := func(id string) string {
+		return `<boundaryEvent id="` + id + `" attachedToRef="t"><compensateEventDefinition/></boundaryEvent>`
+	}
+	handler := func(id, from string) string {
+		return `<task id="` + id + `" isForCompensation="true"/><association sourceRef="` + from + `" targetRef="` + id + `"/>`
+	}
+	first := boundary("b1") + handler("h1", "b1")
+	for elements, want := range map[string]string{
+		first: "", first + boundary("b2") + handler("h2", "b2"): "h2", first + handler("h2", "b1"): "h1",
+	} {
+		model, err := bpmn.Parse("m", []byte(`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL">
+			<process id="p" isExecutable="true"><startEvent id="s"/><task id="t"/>`+elements+`</process></definitions>`), bpmn.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := ""
+		for _, f := range lint.Find([]*bpmn.Definitions{model}, nil) {
+			if f.Rule == "single-compensation" {
+				got += f.ElementID
+			}
+		}
+		if got != want {
+			t.Errorf("%s: reported %q, want %q", elements, got, want)
+		}
+	}
+}

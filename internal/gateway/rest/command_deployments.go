@@ -7,6 +7,8 @@ import (
 	"io"
 	"mime/multipart"
 	"net/http"
+	"net/url"
+	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
@@ -38,11 +40,39 @@ func (a *API) createDeployment(
 	if err != nil {
 		return nil, err
 	}
-	if warnings := cmd.Warnings(); len(warnings) > 0 { // the response has no field for them
+	if warnings := cmd.Warnings(); len(warnings) > 0 {
+		if header, ok := ctx.Value(responseHeaderKey{}).(http.Header); ok {
+			header.Set(warningsHeader, encodeWarnings(warnings))
+		}
 		a.options.Logger.Warn("A deployment has warnings. Run 'tutti lint' on its files to list them.",
 			"deploymentKey", out.Key, "count", len(warnings), "first", warnings[0])
 	}
 	return deploymentResult(out), nil
+}
+
+// responseHeaderKey is the context key of the http.Header of a deployment's response.
+type responseHeaderKey struct{}
+
+const (
+	// warningsHeader holds the warnings of a deployment, for which the contract has no field.
+	warningsHeader = "Tutti-Warnings"
+	// maxWarningsBytes keeps the headers within the 4 KiB that nginx buffers by default.
+	maxWarningsBytes = 2 << 10
+)
+
+// encodeWarnings returns a query string with one parameter "warning" each. Those that do not fit are only counted.
+func encodeWarnings(warnings []string) string {
+	var parts []string
+	for i, size := 0, 0; i < len(warnings); i++ {
+		part := "warning=" + url.QueryEscape(warnings[i])
+		if size += len(part) + 1; size > maxWarningsBytes {
+			more := fmt.Sprintf("%d more; run 'tutti lint' to list them", len(warnings)-i)
+			parts = append(parts, "warning="+url.QueryEscape(more))
+			break
+		}
+		parts = append(parts, part)
+	}
+	return strings.Join(parts, "&")
 }
 
 // readDeployment reads the part "tenantId" of a deployment form, and the files in all other parts.

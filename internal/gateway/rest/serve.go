@@ -56,6 +56,9 @@ func (s *Server) serve(op *contract.Operation, w http.ResponseWriter, r *http.Re
 	if activatesJobs(op.ID) {
 		ctx = context.WithValue(ctx, deliveryKey{}, &sent)
 	}
+	if op.ID == "createDeployment" {
+		ctx = context.WithValue(ctx, responseHeaderKey{}, w.Header())
+	}
 	response, err := op.Serve(ctx, s.options.Handlers, &q)
 	if stream, ok := errors.AsType[*streamedResponse](err); ok {
 		stream.send(w)
