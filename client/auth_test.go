@@ -366,7 +366,7 @@ func TestPrivateKeyFormats(t *testing.T) {
 	read := func(name string) []byte { return keyFile(t, name) }
 	for _, name := range []string{"plain.pem", "old.pem", "pkcs8-aes128.pem", "pkcs8-aes192.pem", "pkcs8-aes256.pem"} {
 		m := MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}
-		c, err := m.tlsConfig()
+		c, err := m.TLSConfig()
 		if err != nil || len(c.Certificates) != 1 {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -375,13 +375,13 @@ func TestPrivateKeyFormats(t *testing.T) {
 		}
 		for passphrase, text := range map[string]string{"": "expected a passphrase", "wrong": "decrypting the key"} {
 			m.Passphrase = passphrase
-			if _, err := m.tlsConfig(); err == nil || !strings.Contains(err.Error(), text) {
+			if _, err := m.TLSConfig(); err == nil || !strings.Contains(err.Error(), text) {
 				t.Errorf("%s with %q: %v", name, passphrase, err)
 			}
 		}
 	}
 	for name, text := range map[string]string{"scrypt.pem": "PBKDF2", "cert.pem": "reading the certificate"} {
-		if _, err := (MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}).tlsConfig(); err ==
+		if _, err := (MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}).TLSConfig(); err ==
 			nil || !strings.Contains(err.Error(), text) {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -131,7 +131,7 @@ func (c *Client) initHTTPClient(cfg *config) error {
 		return errors.New("expected one of WithTLS and WithMTLS, found both: put the certificates into the tls.Config")
 	}
 	if m := cfg.certificates(); m != nil {
-		made, err := m.tlsConfig()
+		made, err := m.TLSConfig()
 		if err != nil {
 			return fmt.Errorf("loading the client certificate: %w", err)
 		}

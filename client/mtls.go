@@ -58,7 +58,8 @@ func loadPEM(text []byte, file, what string) ([]byte, error) {
 	return data, nil
 }
 
-func (m MTLS) tlsConfig() (*tls.Config, error) {
+// TLSConfig reads the certificates and the key, and returns a client configuration with them.
+func (m MTLS) TLSConfig() (*tls.Config, error) {
 	cert, certErr := loadPEM(m.Cert, m.CertFile, "certificate")
 	key, keyErr := loadPEM(m.Key, m.KeyFile, "key of the certificate")
 	ca, caErr := loadPEM(m.CA, m.CAFile, "certificates to trust")

@@ -127,15 +127,15 @@ func TestInlinePEMOverridesFiles(t *testing.T) {
 		Key:      keyFile(t, "plain.pem"),
 		CA:       keyFile(t, "cert.pem"),
 	}
-	if c, err := m.tlsConfig(); err != nil || len(c.Certificates) != 1 || c.RootCAs == nil ||
+	if c, err := m.TLSConfig(); err != nil || len(c.Certificates) != 1 || c.RootCAs == nil ||
 		c.MinVersion != tls.VersionTLS12 {
 		t.Error(c, err)
 	}
 	m.Cert = nil
-	if _, err := m.tlsConfig(); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := m.TLSConfig(); !errors.Is(err, fs.ErrNotExist) {
 		t.Error(err)
 	}
-	if _, err := (MTLS{CA: []byte("no PEM")}).tlsConfig(); err == nil {
+	if _, err := (MTLS{CA: []byte("no PEM")}).TLSConfig(); err == nil {
 		t.Error("an invalid CA was accepted")
 	}
 }

@@ -34,6 +34,9 @@ var errUnauthorized = errors.New("missing or invalid credentials")
 // authenticate checks the request's signature and credentials. Errors other than errUnauthorized are not the caller's
 // fault.
 func (h *webhook) authenticate(ctx context.Context, c *webhookRequest, secrets *secretResolver) error {
+	if err := h.checkProperties(); err != nil {
+		return err
+	}
 	if h.properties["inbound.shouldValidateHmac"] == "enabled" {
 		if err := h.checkSignature(c, secrets); err != nil {
 			return err
@@ -154,6 +157,19 @@ func toStrings(v feel.Value) (all []string) {
 
 var hmacAlgorithms = map[string]func() hash.Hash{"sha_1": sha1.New, "sha_256": sha256.New, "sha_512": sha512.New}
 
+// signatureScopes returns the parts of a request that its signature covers, in lower case.
+func (h *webhook) signatureScopes(secrets *secretResolver) ([]string, error) {
+	v, err := h.value(secrets, feel.VariablesOf(feel.NewContext()), "inbound.hmacScopes")
+	scopes := toStrings(mapStrings(v, strings.ToLower))
+	for _, scope := range scopes {
+		if scope != "body" && scope != "url" && (scope != "parameters" || !slices.Contains(scopes, "url")) {
+			return nil, fmt.Errorf("the property inbound.hmacScopes of %s has %q; expected BODY, URL, or PARAMETERS with URL",
+				h, scope)
+		}
+	}
+	return scopes, err
+}
+
 // checkSignature verifies the HMAC header, which is in hex or base64 with an optional prefix such as "sha256=".
 func (h *webhook) checkSignature(c *webhookRequest, secrets *secretResolver) error {
 	secret, err := h.credential(secrets, "inbound.hmacSecret")
@@ -165,7 +181,7 @@ func (h *webhook) checkSignature(c *webhookRequest, secrets *secretResolver) err
 		return fmt.Errorf("%s requires a signature: expected the header's name in inbound.hmacHeader, and sha_1, sha_256 "+
 			"or sha_512 in inbound.hmacAlgorithm", h)
 	}
-	scopes, err := h.value(secrets, feel.VariablesOf(feel.NewContext()), "inbound.hmacScopes")
+	scopes, err := h.signatureScopes(secrets)
 	if err != nil {
 		return err
 	}
@@ -178,7 +194,7 @@ func (h *webhook) checkSignature(c *webhookRequest, secrets *secretResolver) err
 			}
 		}
 	}
-	for _, signed := range c.signedPayloads(toStrings(scopes)) {
+	for _, signed := range c.signedPayloads(scopes) {
 		mac := hmac.New(digest, []byte(secret))
 		mac.Write(signed)
 		sum := mac.Sum(nil)

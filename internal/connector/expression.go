@@ -110,3 +110,14 @@ func toDuration(v feel.Value) time.Duration {
 	millis, _ := v.AddToMillis(0)
 	return time.Duration(max(millis, 0)) * time.Millisecond
 }
+
+// parseDuration converts an optional ISO 8601 duration. what names it in the error.
+func parseDuration(what, text string) (time.Duration, error) {
+	if text = strings.TrimSpace(text); text == "" {
+		return 0, nil
+	}
+	if v, _ := feel.ParseDuration(text); v.Kind() != feel.KindDayTimeDuration {
+		return 0, modelErrorf("%s is %q; expected a duration in days or less, such as PT30S", what, text)
+	}
+	return toDuration(feel.String(text)), nil
+}

@@ -57,14 +57,14 @@ func TestHostileServers(t *testing.T) {
 		"/cut":            "unexpected EOF",
 	} {
 		t.Run(path, func(t *testing.T) {
-			w.in(t).runRequest("method = POST\nbody = secret\nreadTimeoutInSeconds = 1\nconnectionTimeoutInSeconds = 1\nurl = "+
+			w.in(t).runRequest("method = POST\nbody = secret\nreadTimeoutInSeconds = 1\nconnectionTimeoutInSeconds = 1\nfollowRedirects = =true\nurl = "+
 				bad.URL+path, nil).HasIncidentAt("request").MessageContains(want)
 		})
 	}
 	t.Run("cross-origin redirect drops secrets", func(t *testing.T) {
 		w.in(t).runRequest("authentication.type = bearer\nauthentication.token = {{secrets.TOKEN}}\nheaders = "+
 			"={\"X-Key\": \"{{secrets.KEY}}\", Accept: \"text/plain\"}\nqueryParameters = ={k: \"{{secrets.KEY}}\"}\n"+
-			"url = "+bad.URL+"/away\n# resultExpression = ={seen: [response.body.headers.Accept, "+
+			"followRedirects = =true\nurl = "+bad.URL+"/away\n# resultExpression = ={seen: [response.body.headers.Accept, "+
 			"response.body.headers.Authorization, response.body.headers.XKey, response.body.headers.Referer, "+
 			"response.body.url]}", nil).
 			IsCompleted().HasVariable("seen", []any{"text/plain", nil, nil, nil, "/"})

@@ -226,10 +226,18 @@ func (c *webhookRequest) signedPayloads(scopes []string) (all [][]byte) {
 	}
 	for _, scheme := range []string{"https://", "http://"} {
 		text := scheme + c.http.Host + c.http.URL.EscapedPath()
-		switch {
-		case slices.Contains(scopes, "parameters"):
-			text += "?" + c.http.URL.RawQuery
-		case slices.Contains(scopes, "body"):
+		switch signsBody := slices.Contains(scopes, "body"); {
+		case signsBody && c.http.Method == http.MethodGet, !signsBody && slices.Contains(scopes, "parameters"):
+			if text += "?" + c.http.URL.RawQuery; c.http.URL.RawQuery == "" {
+				all = append(all, []byte(strings.TrimSuffix(text, "?")))
+			}
+		case signsBody:
+			if len(c.body) > 0 {
+				all = append(all, append([]byte(text), c.body...))
+			}
+			if len(c.body) > 0 && entry(c.value, "body").Kind() != feel.KindContext {
+				continue // the body has no fields to sign
+			}
 			fields := entry(c.value, "body")
 			var names []string
 			for name := range fields.Entries() {

@@ -1,6 +1,7 @@
 package connector_test
 
 import (
+	"bytes"
 	"crypto/hmac"
 	"crypto/rand"
 	"crypto/rsa"
@@ -10,6 +11,7 @@ import (
 	"encoding/xml"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -17,6 +19,8 @@ import (
 	"time"
 
 	"github.com/go-jose/go-jose/v4"
+
+	"github.com/tutti-io/tutti/internal/connector"
 )
 
 // webhookClient sends requests to a fixture's webhooks.
@@ -187,6 +191,9 @@ func TestWebhookAuthentication(t *testing.T) {
 			[]string{"", "00", sign("", "{}"), sign("k-4711", "")}},
 		"url signature": {signed + `inbound.hmacScopes = =["url", "parameters"]`, "X-Signature",
 			[]string{sign("k-4711", o.at+"url%20signature?a=1")}, []string{sign("k-4711", "{}")}},
+		"upper-case scopes": {signed + `inbound.hmacScopes = =["URL", "PARAMETERS", "BODY"]`, "X-Signature",
+			[]string{sign("k-4711", o.at+"upper-case%20scopes{}")},
+			[]string{sign("k-4711", "{}"), sign("k-4711", o.at+"upper-case%20scopes?a=1")}},
 		"token": {"inbound.auth.type = JWT\ninbound.auth.jwt.jwkUrl = " + provider.URL +
 			"\ninbound.auth.jwt.permissionsExpression = =roles\ninbound.auth.jwt.requiredPermissions = =[\"sell\"]",
 			"Authorization",
@@ -277,5 +284,24 @@ func TestHostileRequests(t *testing.T) {
 		`"status":422,"detail":"the result expression of the webhook start of process third: expected a context`)
 	if n := len(w.Instances("third")); n != 0 {
 		t.Errorf("%d instances were started", n)
+	}
+}
+
+func TestWebhookWithUnsupportedSettingTriggersNothing(t *testing.T) {
+	var log bytes.Buffer
+	w := open(t, func(o *connector.Options) { o.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
+	for name, lines := range map[string]string{
+		"inbound.auth.jwt.audience":  "inbound.auth.jwt.audience = shop",
+		"inbound.shouldValidateHmac": "inbound.shouldValidateHmac = true",
+		"synchronousResponse":        "synchronousResponse = true",
+		"inbound.hmacScopes": "inbound.shouldValidateHmac = enabled\ninbound.hmacSecret = s\ninbound.hmacHeader = X\n" +
+			"inbound.hmacAlgorithm = sha_256\ninbound.hmacScopes = =[\"HEADERS\"]",
+	} {
+		w.deployWebhook("order", "inbound.context = order\n"+lines)
+		response := httptest.NewRecorder()
+		w.connectors.Webhooks().ServeHTTP(response, httptest.NewRequest("POST", "/inbound/order", nil))
+		if response.Code != 500 || !strings.Contains(log.String(), name) || len(w.Instances("order")) > 0 {
+			t.Errorf("%s: got the status %d and the log %s", name, response.Code, &log)
+		}
 	}
 }

@@ -20,18 +20,38 @@ import (
 
 // proxyRouter sends each request, including each redirect, directly or through the proxy for its scheme.
 type proxyRouter struct {
+	egress   *EgressPolicy
 	proxies  Proxies
 	direct   *http.Transport
 	byScheme map[string]*proxyTransport
 }
 
 func newProxyRouter(egress *EgressPolicy, proxies Proxies) *proxyRouter {
-	router := &proxyRouter{proxies, newTransport(egress.dial), map[string]*proxyTransport{}}
+	router := &proxyRouter{egress, proxies, newTransport(egress.dial), map[string]*proxyTransport{}}
 	for scheme, proxy := range proxies.byScheme {
 		t := &proxyTransport{proxy: proxy, egress: egress, lookupIP: net.DefaultResolver.LookupNetIP}
 		t.byName, t.byAddress = newTransport(dialProxy), newTransport(t.dialTunnel)
 		t.byName.Proxy = http.ProxyURL(proxy)
 		router.byScheme[scheme] = t
+	}
+	return router
+}
+
+// withTLS returns a router that uses config for its targets. It keeps no connections, so that a request never gets one
+// that was authenticated with another request's certificate.
+func (p *proxyRouter) withTLS(config *tls.Config) *proxyRouter {
+	router := newProxyRouter(p.egress, p.proxies)
+	transports := []*http.Transport{router.direct}
+	for _, t := range router.byScheme {
+		transports = append(transports, t.byName, t.byAddress)
+		if t.proxy.Scheme == "https" { // config does not apply to the proxy itself
+			t.byName.DialTLSContext = func(ctx context.Context, network, address string) (net.Conn, error) {
+				return (&tls.Dialer{NetDialer: &net.Dialer{Timeout: connectTimeout(ctx)}}).DialContext(ctx, network, address)
+			}
+		}
+	}
+	for _, t := range transports {
+		t.TLSClientConfig, t.DisableKeepAlives = config.Clone(), true
 	}
 	return router
 }

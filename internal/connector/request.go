@@ -3,7 +3,8 @@ package connector
 import (
 	"bytes"
 	"context"
-	"encoding/base64"
+	"crypto/tls"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -23,9 +24,12 @@ type request struct {
 	body                        []byte // nil for no body
 	contentType                 string
 	connectTimeout, readTimeout time.Duration
-	store                       bool       // store the response body as a document
+	writeTimeout                time.Duration // additional time for sending the body
+	followRedirects             bool
+	tls                         *tls.Config // nil for the default configuration
+	format                      bodyFormat
 	cookies                     bool       // return all Set-Cookie headers as a list
-	auth                        feel.Value // the input "authentication"
+	auth                        feel.Value // see selectAuthentication
 }
 
 // modelError is an error that a retry cannot fix.
@@ -46,9 +50,6 @@ func parseRequest(in feel.Value, load documentLoader) (*request, error) {
 		url:     strings.TrimSpace(toString(get("url"))),
 		headers: get("headers"),
 		query:   get("queryParameters"),
-		auth:    get("authentication"),
-		store:   toString(get("storeResponse")) == "true",
-		cookies: toString(get("groupSetCookieHeaders")) == "true",
 	}
 	if r.method == "" {
 		r.method = http.MethodGet
@@ -57,26 +58,45 @@ func parseRequest(in feel.Value, load documentLoader) (*request, error) {
 	if !known {
 		return nil, modelErrorf("the input method is %q; expected GET, POST, PUT, PATCH, DELETE or HEAD", r.method)
 	}
-	for name, v := range map[string]feel.Value{
-		"headers":         r.headers,
-		"queryParameters": r.query,
-		"authentication":  r.auth,
-	} {
-		if !v.IsNull() && v.Kind() != feel.KindContext && toString(v) != "" {
+	for _, name := range []string{"headers", "queryParameters", "authentication", "clientTls", "documentReturnFormat"} {
+		if v := get(name); !v.IsNull() && v.Kind() != feel.KindContext && toString(v) != "" {
 			return nil, modelErrorf("the input %s is a %s; expected a context, such as {name: \"value\"}", name, v.TypeName())
 		}
 	}
-	var err error
-	if r.connectTimeout, err = parseTimeout("connectionTimeoutInSeconds", get("connectionTimeoutInSeconds")); err != nil {
-		return nil, err
-	}
-	if r.readTimeout, err = parseTimeout("readTimeoutInSeconds", get("readTimeoutInSeconds")); err != nil {
-		return nil, err
-	}
-	if body := get("body"); hasBody && !body.IsNull() {
-		if toString(get("ignoreNullValues")) == "true" {
-			body = withoutNulls(body)
+	var failures []error
+	check := func(err error) { failures = append(failures, err) }
+	flag := func(name string) bool {
+		text := strings.ToLower(strings.TrimSpace(toString(get(name))))
+		if text != "" && text != "true" && text != "false" {
+			check(modelErrorf("the input %s is %q; expected true or false", name, text))
 		}
+		return text == "true"
+	}
+	timeout := func(name string) time.Duration {
+		d, err := parseTimeout(name, get(name))
+		check(err)
+		return d
+	}
+	r.followRedirects, r.cookies = flag("followRedirects"), flag("groupSetCookieHeaders")
+	r.connectTimeout, r.readTimeout = timeout("connectionTimeoutInSeconds"), timeout("readTimeoutInSeconds")
+	if toString(get("writeTimeoutInSeconds")) != "" {
+		r.writeTimeout = timeout("writeTimeoutInSeconds")
+	}
+	var err error
+	r.auth, err = selectAuthentication(in)
+	check(err)
+	r.format, err = parseBodyFormat(get("documentReturnFormat"), flag("storeResponse"))
+	check(err)
+	r.tls, err = parseClientTLS(get("clientTls"))
+	check(err)
+	if r.tls != nil && !strings.HasPrefix(strings.ToLower(r.url), "https://") {
+		check(modelErrorf("the input clientTls needs a url that begins with https://"))
+	}
+	body := get("body")
+	if flag("ignoreNullValues") {
+		body = withoutNulls(body)
+	}
+	if err = errors.Join(failures...); err == nil && hasBody && !body.IsNull() {
 		err = r.setBody(body, load)
 	}
 	return r, err
@@ -174,6 +194,19 @@ func withoutNulls(v feel.Value) feel.Value {
 	return feel.NewContext(out...)
 }
 
+// escapeInvalid percent-encodes the bytes that a URL may not contain, and keeps everything that is already encoded.
+func escapeInvalid(text string) string {
+	var out strings.Builder
+	for _, c := range []byte(text) {
+		if c <= ' ' || c > '~' || strings.IndexByte("\"<>\\^`{|}", c) >= 0 {
+			fmt.Fprintf(&out, "%%%02X", c)
+		} else {
+			out.WriteByte(c)
+		}
+	}
+	return out.String()
+}
+
 // build creates the http.Request and marks encoded credentials as sensitive.
 func (r *request) build(ctx context.Context, secrets *secretResolver) (*http.Request, error) {
 	to, err := url.Parse(r.url)
@@ -181,7 +214,7 @@ func (r *request) build(ctx context.Context, secrets *secretResolver) (*http.Req
 		return nil, modelErrorf("the input url is %q; expected an address that begins with http:// or https://",
 			secrets.redact(r.url))
 	}
-	to.RawQuery = strings.ReplaceAll(to.RawQuery, " ", "%20")
+	to.RawPath, to.RawQuery = escapeInvalid(to.RawPath), escapeInvalid(to.RawQuery)
 	query := toURLValues(r.query)
 	out, err := http.NewRequestWithContext(ctx, r.method, to.String(), bytes.NewReader(r.body))
 	if err != nil {
@@ -195,6 +228,9 @@ func (r *request) build(ctx context.Context, secrets *secretResolver) (*http.Req
 			out.Header.Set(name, toString(value))
 		}
 	}
+	if host := out.Header.Get("Host"); host != "" { // the transport ignores this header
+		out.Host = host
+	}
 	if r.contentType != "" {
 		out.Header.Set("Content-Type", r.contentType)
 	}
@@ -205,65 +241,4 @@ func (r *request) build(ctx context.Context, secrets *secretResolver) (*http.Req
 		out.URL.RawQuery = strings.TrimPrefix(out.URL.RawQuery+"&"+query.Encode(), "&")
 	}
 	return out, nil
-}
-
-// addCredentials applies basic, bearer or API key authentication. For OAuth, see tokenRequest.
-func (r *request) addCredentials(out *http.Request, query url.Values, secrets *secretResolver) error {
-	get := func(name string) string { return toString(entry(r.auth, name)) }
-	switch kind := get("type"); kind {
-	case "", "noAuth", authClientCredentials:
-	case "basic":
-		pair := base64.StdEncoding.EncodeToString([]byte(get("username") + ":" + get("password")))
-		secrets.markSensitive(pair)
-		out.Header.Set("Authorization", "Basic "+pair)
-	case "bearer":
-		out.Header.Set("Authorization", "Bearer "+get("token"))
-	case "apiKey":
-		switch name := get("name"); {
-		case name == "":
-			return modelErrorf("the API key has no name: expected the input authentication.name")
-		case get("apiKeyLocation") == "query":
-			query.Set(name, get("value"))
-		default:
-			out.Header.Set(name, get("value"))
-		}
-	default:
-		return modelErrorf("the input authentication.type is %q; supported types are noAuth, basic, bearer, apiKey and %s",
-			kind, authClientCredentials)
-	}
-	return nil
-}
-
-// authClientCredentials is the authentication type for the OAuth 2.0 client credentials flow.
-const authClientCredentials = "oauth-client-credentials-flow"
-
-// tokenRequest returns the request for an OAuth token, or nil if the model does not use OAuth.
-func (r *request) tokenRequest() *request {
-	get := func(name string) string { return toString(entry(r.auth, name)) }
-	if get("type") != authClientCredentials {
-		return nil
-	}
-	form := url.Values{"grant_type": {"client_credentials"}}
-	for input, name := range map[string]string{"scopes": "scope", "audience": "audience"} {
-		if value := get(input); value != "" {
-			form.Set(name, value)
-		}
-	}
-	t := &request{
-		method:         http.MethodPost,
-		url:            get("oauthTokenEndpoint"),
-		contentType:    "application/x-www-form-urlencoded",
-		connectTimeout: r.connectTimeout,
-		readTimeout:    r.readTimeout,
-	}
-	if get("clientAuthentication") == "basicAuthHeader" {
-		t.auth = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("basic")},
-			feel.Entry{Key: "username", Value: entry(r.auth, "clientId")},
-			feel.Entry{Key: "password", Value: entry(r.auth, "clientSecret")})
-	} else {
-		form.Set("client_id", get("clientId"))
-		form.Set("client_secret", get("clientSecret"))
-	}
-	t.body = []byte(form.Encode())
-	return t
 }

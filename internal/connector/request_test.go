@@ -182,7 +182,7 @@ func TestModelErrors(t *testing.T) {
 		"url = http://h\nheaders = text":                  `the input headers is a STRING; expected a context`,
 		"url = http://h\nreadTimeoutInSeconds = soon":     `expected a whole number of seconds`,
 		"url = http://h/{{secrets.NONE}}":                 `the secret NONE is not defined: add it`,
-		"url = http://h\nauthentication.type = blood":     `supported types are noAuth, basic, bearer`,
+		"url = http://h\nauthentication.type = blood":     `expected noAuth, basic, bearer`,
 		"url = http://{{secrets.TOKEN}}/":                 `the input url is "http://***/"`,
 		"url = =\"http://h/{{secrets.KEY}}\" + uuid()":    "",
 		"url = =\"http://h/\" + uuid() + \"secrets.KEY\"": "",

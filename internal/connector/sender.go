@@ -18,13 +18,34 @@ import (
 
 // httpSender sends requests with size limits, timeouts and the egress policy.
 type httpSender struct {
-	http  *http.Client
-	limit int64 // maximum bytes of a response body
+	http   *http.Client
+	router *proxyRouter
+	limit  int64 // maximum bytes of a response body
 }
 
-func newHTTPSender(transport http.RoundTripper, limit int64) *httpSender {
-	return &httpSender{limit: limit, http: &http.Client{CheckRedirect: checkRedirect, Transport: transport}}
+func newHTTPSender(router *proxyRouter, limit int64) *httpSender {
+	return &httpSender{limit: limit, router: router, http: &http.Client{CheckRedirect: checkRedirect, Transport: router}}
 }
+
+// clientFor returns a client with the redirect policy and the TLS configuration of r.
+func (x *httpSender) clientFor(r *request) *http.Client {
+	c := *x.http
+	if r.tls != nil {
+		c.Transport = x.router.withTLS(r.tls)
+	}
+	c.CheckRedirect = func(next *http.Request, before []*http.Request) error {
+		switch {
+		case !r.followRedirects:
+			return http.ErrUseLastResponse
+		case r.tls != nil && len(r.tls.Certificates) > 0 && !isSameOrigin(next.URL, before[0].URL):
+			return modelErrorf("rejected a redirect to %s, which would receive the certificate of clientTls", next.URL.Host)
+		}
+		return checkRedirect(next, before)
+	}
+	return &c
+}
+
+func isSameOrigin(a, b *url.URL) bool { return a.Host == b.Host && a.Scheme == b.Scheme }
 
 // maxHeaderBytes bounds the headers of a response.
 const maxHeaderBytes = 256 << 10
@@ -49,7 +70,7 @@ func checkRedirect(next *http.Request, before []*http.Request) error {
 	if len(before) > maxRedirects {
 		return fmt.Errorf("more than %d redirects", maxRedirects)
 	}
-	if next.URL.Host == first.URL.Host && next.URL.Scheme == first.URL.Scheme {
+	if isSameOrigin(next.URL, first.URL) {
 		return nil
 	}
 	if next.Body != nil && next.Body != http.NoBody {
@@ -78,13 +99,13 @@ func (x *httpSender) send(ctx context.Context, r *request, secrets *secretResolv
 	defer stop()
 	ctx, cancel := context.WithCancelCause(context.WithValue(ctx, connectTimeoutKey{}, r.connectTimeout))
 	defer cancel(nil)
-	idleTimer := time.AfterFunc(r.connectTimeout+r.readTimeout, func() { cancel(errTimeout) })
+	idleTimer := time.AfterFunc(r.connectTimeout+r.writeTimeout+r.readTimeout, func() { cancel(errTimeout) })
 	defer idleTimer.Stop()
 	out, err := r.build(ctx, secrets)
 	if err != nil {
 		return nil, err
 	}
-	response, err := x.http.Do(out)
+	response, err := x.clientFor(r).Do(out)
 	if err != nil {
 		return nil, transportError(ctx, out.URL.Host, err)
 	}

@@ -84,7 +84,8 @@ func (h *webhook) publication(
 		TimeToLive:     client.Duration(defaultMessageTTL),
 	}
 	if life := text("messageTtl"); life != "" {
-		m.TimeToLive = client.Duration(toDuration(feel.String(life)))
+		d, err := parseDuration("the property messageTtl of "+h.String(), life)
+		m.TimeToLive, failure = client.Duration(d), errors.Join(failure, err)
 	}
 	if !h.message.NameExpr.Static {
 		name, err := evaluate(h.message.NameExpr.Source, feel.VariablesOf(feel.NewContext()))

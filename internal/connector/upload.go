@@ -32,6 +32,10 @@ func newDocumentLoader(ctx context.Context, cluster *client.Client) documentLoad
 		if count++; count > maxUploadDocuments {
 			return nil, modelErrorf("the request body has more than %d documents: send several requests", maxUploadDocuments)
 		}
+		if kind := toString(entry(reference, documentTypeKey)); kind != "camunda" {
+			return nil, modelErrorf("the input body has a document with the %s %q; only stored documents can be sent",
+				documentTypeKey, kind)
+		}
 		id := toString(entry(reference, "documentId"))
 		file, err := cluster.GetDocument(ctx, id, client.DocumentStore(toString(entry(reference, "storeId"))),
 			client.ContentHash(toString(entry(reference, "contentHash"))))
@@ -48,9 +52,10 @@ func newDocumentLoader(ctx context.Context, cluster *client.Client) documentLoad
 	}
 }
 
-func isDocumentReference(v feel.Value) bool {
-	return toString(entry(v, "camunda.document.type")) == "camunda"
-}
+// documentTypeKey is the entry that marks a context as a document reference.
+const documentTypeKey = "camunda.document.type"
+
+func isDocumentReference(v feel.Value) bool { return !entry(v, documentTypeKey).IsNull() }
 
 // inlineDocuments replaces each document reference in v with the document's content in base64.
 func inlineDocuments(v feel.Value, load documentLoader) (_ feel.Value, err error) {

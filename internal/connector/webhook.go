@@ -2,7 +2,9 @@ package connector
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
@@ -47,6 +49,30 @@ func webhooksOf(
 		all = append(all, h)
 	}
 	return all, nil
+}
+
+// inboundProperties lists the supported properties that begin with "inbound.", without that prefix.
+var inboundProperties = strings.Fields(`type subtype context method activationCondition correlationKeyExpression
+	messageIdExpression responseExpression responseBodyExpression verificationExpression shouldValidateHmac hmacSecret
+	hmacHeader hmacAlgorithm hmacScopes auth.type auth.username auth.password auth.apiKey auth.apiKeyLocator
+	auth.jwt.jwkUrl auth.jwt.requiredPermissions auth.jwt.permissionsExpression`)
+
+// checkProperties returns an error for a setting that is not supported. Ignoring it could admit a caller that the
+// model excludes.
+func (h *webhook) checkProperties() error {
+	for _, name := range slices.Sorted(maps.Keys(h.properties)) {
+		value := h.properties[name]
+		setting, isInbound := strings.CutPrefix(name, "inbound.")
+		switch {
+		case value == "":
+		case isInbound && !slices.Contains(inboundProperties, setting),
+			name == "synchronousResponse" && strings.TrimPrefix(value, "=") != "false":
+			return fmt.Errorf("%s has the property %s, which is not supported: remove it", h, name)
+		case name == "inbound.shouldValidateHmac" && value != "enabled" && value != "disabled":
+			return fmt.Errorf("the property %s of %s is %q; expected enabled or disabled", name, h, value)
+		}
+	}
+	return nil
 }
 
 // String describes the webhook for error messages.

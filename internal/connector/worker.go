@@ -31,13 +31,16 @@ type httpWorker struct {
 // handle is the job handler.
 func (c *httpWorker) handle(ctx context.Context, job *client.Job) (client.Object, error) {
 	secrets := &secretResolver{secrets: c.secrets}
-	response, err := c.execute(ctx, job, secrets)
-	if cause := context.Cause(ctx); errors.Is(cause, client.ErrDrainTimeout) || errors.Is(cause, client.ErrJobLost) {
-		return client.Object{}, client.ErrLeaveJob // the server is stopping, or another worker has the job
-	}
-	o := &outcome{job: job, response: response, err: err, secrets: secrets, limit: c.sender.limit}
+	o := &outcome{job: job, secrets: secrets, limit: c.sender.limit}
 	if err := job.CustomHeaders.Decode(&o.headers); err != nil {
 		return client.Object{}, err
+	}
+	if _, err := parseDuration("the header retryBackoff", o.headers["retryBackoff"]); err != nil {
+		return client.Object{}, o.fail(err, feel.Null)
+	}
+	o.response, o.err = c.execute(ctx, job, secrets)
+	if cause := context.Cause(ctx); errors.Is(cause, client.ErrDrainTimeout) || errors.Is(cause, client.ErrJobLost) {
+		return client.Object{}, client.ErrLeaveJob // the server is stopping, or another worker has the job
 	}
 	return o.jobResult()
 }
@@ -52,10 +55,8 @@ func (c *httpWorker) execute(ctx context.Context, job *client.Job, secrets *secr
 	if err != nil {
 		return feel.Null, err
 	}
-	if t := r.tokenRequest(); t != nil {
-		if err := c.authorize(ctx, r, t, secrets); err != nil {
-			return feel.Null, err
-		}
+	if err := c.authorize(ctx, r, secrets); err != nil {
+		return feel.Null, err
 	}
 	a, err := c.sender.send(ctx, r, secrets)
 	if err != nil {
@@ -65,10 +66,14 @@ func (c *httpWorker) execute(ctx context.Context, job *client.Job, secrets *secr
 	if err := a.checkStatus(hostOf(r.url), response); err != nil {
 		return feel.Null, err
 	}
-	if !r.store {
+	switch {
+	case a.status >= 300, r.format.isDefault(): // a redirect's body is not the resource
 		return response, nil
+	case r.format.choice == formatDocument:
+		return c.storeDocument(ctx, r, a, response)
 	}
-	return c.storeDocument(ctx, r, a, response)
+	body, err := r.format.decode(a.body)
+	return response.With("body", body), err
 }
 
 // inputs returns the values of the element's input mappings, with secrets resolved. Other variables are excluded.
@@ -92,8 +97,14 @@ func withPath(v feel.Value, target []string, value feel.Value) feel.Value {
 	return v.With(target[0], withPath(entry(v, target[0]), target[1:], value))
 }
 
-// authorize sends the token request t and adds the token to r.
-func (c *httpWorker) authorize(ctx context.Context, r, t *request, secrets *secretResolver) error {
+// authorize requests an access token and adds it to r, if r uses OAuth.
+func (c *httpWorker) authorize(ctx context.Context, r *request, secrets *secretResolver) error {
+	t, err := r.tokenRequest()
+	if t == nil {
+		return err
+	}
+	secrets.markSensitive(toString(entry(r.auth, "refreshToken")))
+	secrets.markSensitive(toString(entry(r.auth, "clientSecret")))
 	a, err := c.sender.send(ctx, t, secrets)
 	if err != nil {
 		return err
@@ -105,7 +116,7 @@ func (c *httpWorker) authorize(ctx context.Context, r, t *request, secrets *secr
 	}
 	token := toString(entry(entry(response, "body"), "access_token"))
 	if token == "" {
-		return modelErrorf("the token response from %s has no access_token", host)
+		return modelErrorf("the token response from %s has the status %d and no access_token", host, a.status)
 	}
 	secrets.markSensitive(token)
 	r.auth = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("bearer")},
