@@ -38,6 +38,21 @@ test('validates a dropped file and compares it with the deployed version', async
   s.allowStatus(400)
 })
 
+test('shows the warnings of a file before and after deploying it', async () => {
+  await s.open('/models')
+  await s.page.getByRole('heading', { name: 'Modeler' }).waitFor()
+  await drop(
+    'typo.bpmn',
+    `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0">
+    <process id="typo" isExecutable="true"><startEvent id="größe">
+    <extensionElements><zeebe:ioMaping/></extensionElements></startEvent></process></definitions>`,
+  )
+  const warning = /typo.bpmn: line 3, startEvent 'größe': zeebe:ioMaping: the extension is unknown/
+  await s.page.getByRole('dialog', { name: 'Deploy these files' }).getByText(warning).waitFor()
+  await s.page.getByRole('button', { name: 'Deploy', exact: true }).click()
+  await s.page.getByRole('dialog', { name: 'Deployed' }).getByText(warning).waitFor()
+})
+
 test('a dropped file in UTF-16 is decoded', async () => {
   await s.open('/models')
   await s.page.getByRole('heading', { name: 'Modeler' }).waitFor()

@@ -328,3 +328,30 @@ test('deleting the latest version makes the previous one the latest', async () =
   await s.open('/processes')
   await s.page.getByRole('row', { name: /Letter letter 1/ }).waitFor()
 })
+
+test('a migration keeps the timer of an event sub-process', async () => {
+  const version = (name) => [
+    'claim.bpmn',
+    `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+  xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">
+    <process id="claim" isExecutable="true"><startEvent id="s"/><sequenceFlow id="f" sourceRef="s" targetRef="work"/>
+      <userTask id="work" name="${name}"><extensionElements><zeebe:userTask/></extensionElements></userTask>
+      <subProcess id="late" triggeredByEvent="true"><startEvent id="deadline">
+        <timerEventDefinition><timeDuration>P10D</timeDuration></timerEventDefinition></startEvent></subProcess>
+    </process></definitions>`,
+  ]
+  const begin = Date.now()
+  const setDay = (day) => s.call('PUT', '/clock', { timestamp: begin + day * 86_400_000 })
+  await setDay(0)
+  await s.deploy(version('Work'))
+  const { processInstanceKey } = await s.post('/process-instances', { processDefinitionId: 'claim' })
+  await s.deploy(version('Work on it'))
+  await setDay(9)
+  await s.open(`/instances/${processInstanceKey}`)
+  await s.page.getByRole('button', { name: 'Migrate', exact: true }).click()
+  await s.confirm('Migrate to version 2')
+  await s.page.getByText('was migrated to version 2').waitFor()
+  await setDay(10.5)
+  await s.page.getByText(/completed in/).waitFor()
+  await s.post('/clock/reset')
+})

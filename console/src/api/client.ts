@@ -22,6 +22,7 @@ export interface ApiRequest<O extends Operation> {
   path?: PathOf<O>
   body?: BodyOf<O> | FormData
   query?: Record<string, string>
+  onHeaders?: (headers: Headers) => void // called for a successful response
 }
 
 // ApiError is a failed request, with the server's problem detail as its message. Status 0 means a network error.
@@ -65,6 +66,7 @@ export async function callApi<O extends Operation>(
     },
     operation !== 'getAuthentication',
   )
+  request.onHeaders?.(response.headers)
   if (response.status === 204) return undefined as ResponseOf<O>
   const contentType = response.headers.get('Content-Type') ?? ''
   return (contentType.includes('json') ? await readJson(response) : await response.text()) as ResponseOf<O>

@@ -72,12 +72,23 @@ export interface DeployedProcess {
   version: number
 }
 
+// WarningListener receives the warnings of a deployment, which name the parts of the files that have no effect.
+export type WarningListener = (warnings: string[]) => void
+
 // deploy sends the files in one deployment and returns the deployed processes.
-export async function deploy(files: File[], call = callApi, tenant = ''): Promise<DeployedProcess[]> {
+export async function deploy(
+  files: File[],
+  call = callApi,
+  tenant = '',
+  onWarnings?: WarningListener,
+): Promise<DeployedProcess[]> {
   const form = new FormData()
   for (const f of files) form.append('resources', f, f.name)
   if (call === callApi) for (const [name, id] of Object.entries(tenantField(tenant))) form.append(name, id)
-  const response = await call('createDeployment', { body: form })
+  const response = await call('createDeployment', {
+    body: form,
+    onHeaders: (headers) => onWarnings?.(new URLSearchParams(headers.get('Tutti-Warnings') ?? '').getAll('warning')),
+  })
   return response.deployments.flatMap(({ processDefinition: p }) =>
     p ? [{ key: p.processDefinitionKey, id: p.processDefinitionId, version: p.processDefinitionVersion }] : [],
   )

@@ -25,6 +25,7 @@ export interface Model {
   types: Record<string, string> // element ID → XML tag, such as endEvent
   flows: SequenceFlow[]
   parents: Record<string, string> // element ID → enclosing sub-process ID
+  eventSubProcesses: string[]
   attachedTo: Record<string, string> // boundary event → activity
   calledProcesses: Record<string, string> // call activity ID → process ID
   mappings: Record<string, Mapping[]> // by element ID
@@ -53,6 +54,7 @@ export function parseModel(xml: string, id?: string): Model {
     types: {},
     flows: [],
     parents: {},
+    eventSubProcesses: [],
     attachedTo: {},
     calledProcesses: {},
     mappings: {},
@@ -78,6 +80,7 @@ export function parseModel(xml: string, id?: string): Model {
       )
         model.parents[id] = parent.getAttribute('id')!
     }
+    if (id && /^(true|1)$/.test(e.getAttribute('triggeredByEvent') ?? '')) model.eventSubProcesses.push(id)
     if (id && e.hasAttribute('attachedToRef')) model.attachedTo[id] = e.getAttribute('attachedToRef')!
     if (e.localName === 'calledElement')
       model.calledProcesses[e.parentElement?.parentElement?.getAttribute('id') ?? ''] =

@@ -1,7 +1,7 @@
 import { serverNow } from '../lib/clock'
 import { type JsonObject, readJson } from '../lib/json'
 import { ApiError, type ApiRequest, callApi, type Operation, type ResponseOf } from './client'
-import { deploy } from './deployments'
+import { deploy, type WarningListener } from './deployments'
 import { serverInfo } from './server-info'
 import { fetchFromServer } from './session'
 
@@ -42,7 +42,7 @@ export class SimulationCluster {
 }
 
 // validateResources deploys the files to a temporary cluster and returns the rejection message, if any.
-export async function validateResources(files: File[]): Promise<string | undefined> {
+export async function validateResources(files: File[], onWarnings?: WarningListener): Promise<string | undefined> {
   if (!serverInfo.simulations) return
   let cluster: SimulationCluster
   try {
@@ -51,7 +51,7 @@ export async function validateResources(files: File[]): Promise<string | undefin
     return // no simulation is available; the real deployment still validates
   }
   try {
-    await deploy(files, cluster.callApi)
+    await deploy(files, cluster.callApi, '', onWarnings)
   } catch (failure) {
     return (failure as Error).message
   } finally {

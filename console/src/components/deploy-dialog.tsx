@@ -31,6 +31,7 @@ export function DeployDialog({
 }) {
   const [resources, setResources] = useState<ResourceFile[]>()
   const [errorText, setErrorText] = useState('')
+  const [warnings, setWarnings] = useState<string[]>([])
   const [invalid, setInvalid] = useState(false)
   const [busy, setBusy] = useState(false)
   const [tenant, setTenant] = useState(initialTenant)
@@ -40,7 +41,7 @@ export function DeployDialog({
     let isDisposed = false
     Promise.all(files.map((f) => inspectFile(f, tenant)))
       .then(async (results) => {
-        const problems = await validateResources(files)
+        const problems = await validateResources(files, (found) => isDisposed || setWarnings(found))
         if (isDisposed) return // the files or the tenant changed during validation
         setErrorText(problems ?? '')
         setInvalid(!!problems)
@@ -60,7 +61,7 @@ export function DeployDialog({
     setBusy(true)
     setErrorText('')
     try {
-      setDone(await deploy(files, undefined, tenant))
+      setDone(await deploy(files, undefined, tenant, setWarnings))
       onDeployed?.()
       await refetchLiveQueries()
     } catch (failure) {
@@ -93,6 +94,11 @@ export function DeployDialog({
         ))}
       </ul>
       {!done && <TenantSelect value={tenant} onChange={setTenant} />}
+      {warnings.length > 0 && (
+        <pre className="error-message warnings" role="status" aria-label="Warnings">
+          {warnings.map((w) => `Warning: ${w}`).join('\n')}
+        </pre>
+      )}
       {errorText && <pre className="error-message">{errorText}</pre>}
       <div className="dialog-actions">
         {done ? (

@@ -9,11 +9,13 @@ import { plural } from '../lib/format'
 import { Dialog } from './dialog'
 import { QueryStatus } from './query-status'
 
+// The start event of an event sub-process is mapped so that it keeps its timer or subscription.
 const migratableElements = (m: Model) =>
   Object.keys(m.types).filter(
     (id) =>
       /Task$|^task$|Event$|Gateway$|Activity$|subProcess$/i.test(m.types[id]) &&
-      !/^(startEvent|endEvent)$/.test(m.types[id]),
+      m.types[id] !== 'endEvent' &&
+      (m.types[id] !== 'startEvent' || m.eventSubProcesses.includes(m.parents[id])),
   )
 
 interface MigrateDialogProps {

@@ -169,7 +169,8 @@ export default function EditModel({ params }: { params: { id: string } }) {
               <pre className="error-message">{problems}</pre>
             </div>
           )}
-          <div className="panel" ref={panel} />
+          {/* The key keeps Preact from reusing this div, which the modeler fills, for the errors. */}
+          <div key="panel" className="panel" ref={panel} />
         </div>
       </main>
       {isSimulating && model ? (
