@@ -829,7 +829,7 @@ var opCreateTenantClusterVariable = operation{
 	failure:  func(f APIError) error { return &CreateTenantClusterVariableError{f} },
 }
 
-// CreateTenantClusterVariable creates a variable that every process of one tenant can read.
+// CreateTenantClusterVariable creates a variable that every process of one tenant can read. The tenant must exist.
 //
 //	POST /v2/cluster-variables/tenants/{tenantId}
 //
@@ -1580,7 +1580,8 @@ var opUpdateGlobalTaskListener = operation{
 	failure:  func(f APIError) error { return &UpdateGlobalTaskListenerError{f} },
 }
 
-// UpdateGlobalTaskListener replaces a global task listener. Listeners defined in the configuration cannot be updated.
+// UpdateGlobalTaskListener replaces a global task listener; omitted fields get their defaults. A restart resets a
+// listener that the configuration defines.
 //
 //	PUT /v2/global-task-listeners/{id}
 //
@@ -1701,7 +1702,7 @@ var opUpdateGroup = operation{
 	failure:  func(f APIError) error { return &UpdateGroupError{f} },
 }
 
-// UpdateGroup updates a group's name and description.
+// UpdateGroup updates a group's name and, if one is given, its description.
 //
 //	PUT /v2/groups/{groupId}
 //
@@ -3333,7 +3334,7 @@ var opUpdateRole = operation{
 	failure:  func(f APIError) error { return &UpdateRoleError{f} },
 }
 
-// UpdateRole updates a role's name and description.
+// UpdateRole updates a role's name and, if one is given, its description.
 //
 //	PUT /v2/roles/{roleId}
 //
@@ -3833,7 +3834,7 @@ var opUpdateTenant = operation{
 	failure:  func(f APIError) error { return &UpdateTenantError{f} },
 }
 
-// UpdateTenant updates a tenant's name and description.
+// UpdateTenant updates a tenant's name and, if one is given, its description.
 //
 //	PUT /v2/tenants/{tenantId}
 //
@@ -4582,8 +4583,8 @@ var opListHistoryBackupsAsClusterAdmin = operation{
 	failure:  func(f APIError) error { return &ListHistoryBackupsAsClusterAdminError{f} },
 }
 
-// ListHistoryBackupsAsClusterAdmin returns the history backups, newest first. It applies to all physical tenants; Tutti
-// has one, "default".
+// ListHistoryBackupsAsClusterAdmin returns the history backups by descending id. It applies to all physical tenants;
+// Tutti has one, "default".
 //
 //	GET /cluster/v2/backups/history
 //
@@ -4833,7 +4834,8 @@ var opUpdateUser = operation{
 	failure:  func(f APIError) error { return &UpdateUserError{f} },
 }
 
-// UpdateUser updates a user's name, email address and, when one is given, password.
+// UpdateUser updates a user's name, email address and password. An omitted or empty field, or a blank password, keeps
+// its value.
 //
 //	PUT /v2/users/{username}
 //
@@ -5134,7 +5136,7 @@ var opTriggerClusterRebalance = operation{
 	failure:  func(f APIError) error { return &TriggerClusterRebalanceError{f} },
 }
 
-// TriggerClusterRebalance starts to distribute the partition leaders evenly over the nodes.
+// TriggerClusterRebalance distributes the partition leaders evenly over the nodes. Tutti responds when they have moved.
 //
 //	POST /cluster/v2/rebalance
 //
@@ -5190,7 +5192,7 @@ var opGetClusterUpgradeStatus = operation{
 	safe: true, free: false, eventual: false,
 }
 
-// GetClusterUpgradeStatus returns MIGRATED if all nodes use the current data format. It needs no authentication.
+// GetClusterUpgradeStatus returns MIGRATED if all nodes run the same version. It needs no authentication.
 //
 //	GET /cluster/v2/status/upgrade
 func (c *Client) GetClusterUpgradeStatus(ctx context.Context, opts ...CallOption) (*ClusterUpgradeStatusResponse, error) {

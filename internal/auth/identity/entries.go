@@ -67,6 +67,7 @@ type Container struct {
 	Ref
 	Name        string
 	Description string
+	Number      int64 // orders tenants by their creation; 0 for the default tenant, groups and roles
 }
 
 func (b *Container) id() string { return b.String() }
@@ -76,6 +77,7 @@ func (b *Container) Fields(c *codec.Codec) {
 	c.Nested(b.fields)
 	c.String(&b.Name)
 	c.String(&b.Description)
+	c.Int64(&b.Number)
 }
 
 // MappingRule passes its memberships and authorizations on to callers whose token has a given claim value.

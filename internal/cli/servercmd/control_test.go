@@ -283,6 +283,7 @@ func TestPhysicalTenants(t *testing.T) {
 	gateway := o.grpcClient()
 	for id, want := range map[string]int{"default": 200, "other": 404, "DEFAULT": 404, "default2": 404} {
 		o.expect("GET /physical-tenants/"+id+"/v2/topology", "", want)
+		o.expect("GET /physical-tenants/"+id+"/v2/status", "", map[int]int{200: 204, 404: 404}[want])
 		if got, text := o.send("POST /physical-tenants/"+id+"/mcp/cluster", listTools,
 			"Accept", "application/json, text/event-stream"); got != want {
 			t.Errorf("MCP for %s: %d %s", id, got, text)

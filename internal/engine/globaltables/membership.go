@@ -10,6 +10,8 @@ import (
 type ChangeContainer struct {
 	Change    Change
 	Container identity.Container
+
+	KeepsDescription bool // for Update
 }
 
 // operationNouns maps a type to its spelling in API operation ids.
@@ -51,7 +53,22 @@ func (c *ChangeContainer) Execute(tx *engine.Tx, call engine.Call) (any, *engine
 			displayName(c.Container.Type), c.Container.ID)
 	}
 	container := c.Container
+	if old == nil {
+		numberTenant(tx.Globals.Directory(), &container)
+	} else if container.Number = old.Number; c.KeepsDescription {
+		container.Description = old.Description
+	}
 	return changeDirectory(tx, call, &container, identity.Change{Entry: &container})
+}
+
+// numberTenant gives a new tenant a number above those of all tenants in d. It ignores groups and roles.
+func numberTenant(d *identity.Directory, container *identity.Container) {
+	if container.Type != identity.TypeTenant {
+		return
+	}
+	for other := range d.Containers(identity.TypeTenant) {
+		container.Number = max(container.Number, other.Number+1)
+	}
 }
 
 // checkContainer validates a group, role or tenant.

@@ -47,6 +47,9 @@ func prepareSeedEntry(
 		}
 	case *identity.Container:
 		if isPresent = d.Container(e.Ref) != nil; !isPresent {
+			numbered := *e
+			numberTenant(d, &numbered)
+			*entry = &numbered
 			return checkContainer(tx, e)
 		}
 	case *identity.MappingRule:

@@ -2969,7 +2969,7 @@ type Handlers struct {
 	DeleteGlobalClusterVariable func(ctx context.Context, in *DeleteGlobalClusterVariableInput) error
 	// SearchClusterVariables finds cluster variables, global and of tenants. Long values are truncated by default.
 	SearchClusterVariables func(ctx context.Context, in *SearchClusterVariablesInput) (*ClusterVariableSearchQueryResult, error)
-	// CreateTenantClusterVariable creates a variable that every process of one tenant can read.
+	// CreateTenantClusterVariable creates a variable that every process of one tenant can read. The tenant must exist.
 	CreateTenantClusterVariable func(ctx context.Context, in *CreateTenantClusterVariableInput) (*ClusterVariableResult, error)
 	// GetTenantClusterVariable returns a tenant's variable with its full value.
 	GetTenantClusterVariable func(ctx context.Context, in *GetTenantClusterVariableInput) (*ClusterVariableResult, error)
@@ -3049,7 +3049,8 @@ type Handlers struct {
 	CreateGlobalTaskListener func(ctx context.Context, in *CreateGlobalTaskListenerInput) (*GlobalTaskListenerResult, error)
 	// GetGlobalTaskListener returns one global task listener.
 	GetGlobalTaskListener func(ctx context.Context, in *GetGlobalTaskListenerInput) (*GlobalTaskListenerResult, error)
-	// UpdateGlobalTaskListener replaces a global task listener. Listeners defined in the configuration cannot be updated.
+	// UpdateGlobalTaskListener replaces a global task listener; omitted fields get their defaults. A restart resets a
+	// listener that the configuration defines.
 	UpdateGlobalTaskListener func(ctx context.Context, in *UpdateGlobalTaskListenerInput) (*GlobalTaskListenerResult, error)
 	// DeleteGlobalTaskListener deletes a global task listener. Its existing jobs remain.
 	DeleteGlobalTaskListener func(ctx context.Context, in *DeleteGlobalTaskListenerInput) error
@@ -3061,7 +3062,7 @@ type Handlers struct {
 	SearchGroups func(ctx context.Context, in *SearchGroupsInput) (*GroupSearchQueryResult, error)
 	// GetGroup returns one group.
 	GetGroup func(ctx context.Context, in *GetGroupInput) (*GroupResult, error)
-	// UpdateGroup updates a group's name and description.
+	// UpdateGroup updates a group's name and, if one is given, its description.
 	UpdateGroup func(ctx context.Context, in *UpdateGroupInput) (*GroupUpdateResult, error)
 	// DeleteGroup removes a group, its memberships and its authorizations.
 	DeleteGroup func(ctx context.Context, in *DeleteGroupInput) error
@@ -3239,7 +3240,7 @@ type Handlers struct {
 	SearchRoles func(ctx context.Context, in *SearchRolesInput) (*RoleSearchQueryResult, error)
 	// GetRole returns one role.
 	GetRole func(ctx context.Context, in *GetRoleInput) (*RoleResult, error)
-	// UpdateRole updates a role's name and description.
+	// UpdateRole updates a role's name and, if one is given, its description.
 	UpdateRole func(ctx context.Context, in *UpdateRoleInput) (*RoleUpdateResult, error)
 	// DeleteRole removes a role, its memberships and its authorizations.
 	DeleteRole func(ctx context.Context, in *DeleteRoleInput) error
@@ -3288,7 +3289,7 @@ type Handlers struct {
 	SearchTenants func(ctx context.Context, in *SearchTenantsInput) (*TenantSearchQueryResult, error)
 	// GetTenant returns one tenant.
 	GetTenant func(ctx context.Context, in *GetTenantInput) (*TenantResult, error)
-	// UpdateTenant updates a tenant's name and description.
+	// UpdateTenant updates a tenant's name and, if one is given, its description.
 	UpdateTenant func(ctx context.Context, in *UpdateTenantInput) (*TenantUpdateResult, error)
 	// DeleteTenant removes a tenant and its memberships. Its processes and their instances stay.
 	DeleteTenant func(ctx context.Context, in *DeleteTenantInput) error
@@ -3364,8 +3365,8 @@ type Handlers struct {
 	// TakeHistoryBackupAsClusterAdmin starts a backup under an id that no history backup has. Tutti's backups always
 	// contain both state and history. It applies to all physical tenants; Tutti has one, "default".
 	TakeHistoryBackupAsClusterAdmin func(ctx context.Context, in *TakeHistoryBackupAsClusterAdminInput) (*ClusterTakeHistoryBackupResponse, error)
-	// ListHistoryBackupsAsClusterAdmin returns the history backups, newest first. It applies to all physical tenants; Tutti
-	// has one, "default".
+	// ListHistoryBackupsAsClusterAdmin returns the history backups by descending id. It applies to all physical tenants;
+	// Tutti has one, "default".
 	ListHistoryBackupsAsClusterAdmin func(ctx context.Context, in *ListHistoryBackupsAsClusterAdminInput) (*ListHistoryBackupsAsClusterAdminResult, error)
 	// GetHistoryBackupAsClusterAdmin returns the status of a history backup. It applies to all physical tenants; Tutti has
 	// one, "default".
@@ -3389,7 +3390,8 @@ type Handlers struct {
 	SearchUsers func(ctx context.Context, in *SearchUsersInput) (*UserSearchResult, error)
 	// GetUser returns one user.
 	GetUser func(ctx context.Context, in *GetUserInput) (*UserResult, error)
-	// UpdateUser updates a user's name, email address and, when one is given, password.
+	// UpdateUser updates a user's name, email address and password. An omitted or empty field, or a blank password, keeps
+	// its value.
 	UpdateUser func(ctx context.Context, in *UpdateUserInput) (*UserResult, error)
 	// DeleteUser removes a user, the memberships and the authorizations.
 	DeleteUser func(ctx context.Context, in *DeleteUserInput) error
@@ -3418,13 +3420,13 @@ type Handlers struct {
 	SearchVariables func(ctx context.Context, in *SearchVariablesInput) (*VariableSearchQueryResult, error)
 	// GetVariable returns a variable with its full value.
 	GetVariable func(ctx context.Context, in *GetVariableInput) (*VariableResult, error)
-	// TriggerClusterRebalance starts to distribute the partition leaders evenly over the nodes.
+	// TriggerClusterRebalance distributes the partition leaders evenly over the nodes. Tutti responds when they have moved.
 	TriggerClusterRebalance func(ctx context.Context, in *TriggerClusterRebalanceInput) (*ClusterBalanceResponse, error)
 	// GetClusterRebalance returns the current and desired leader of each partition, and the running and last rebalance.
 	GetClusterRebalance func(ctx context.Context, in *GetClusterRebalanceInput) (*ClusterBalanceResponse, error)
 	// CancelClusterRebalance cancels the running rebalance, if there is one.
 	CancelClusterRebalance func(ctx context.Context, in *CancelClusterRebalanceInput) (*RebalanceCancellationResponse, error)
-	// GetClusterUpgradeStatus returns MIGRATED if all nodes use the current data format. It needs no authentication.
+	// GetClusterUpgradeStatus returns MIGRATED if all nodes run the same version. It needs no authentication.
 	GetClusterUpgradeStatus func(ctx context.Context, in *GetClusterUpgradeStatusInput) (*ClusterUpgradeStatusResponse, error)
 }
 

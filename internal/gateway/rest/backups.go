@@ -59,6 +59,7 @@ func (b backupHandlers) register(h *contract.Handlers) {
 		ctx context.Context, in *contract.ListHistoryBackupsInput,
 	) (*contract.ListHistoryBackupsResult, error) {
 		list, err := b.list(ctx, backup.History, in.Prefix)
+		slices.SortStableFunc(list, func(x, y backup.Info) int { return y.CreatedAt.Compare(x.CreatedAt) })
 		return convertBackups[contract.ListHistoryBackupsResult](list, toHistoryBackup), err
 	}
 	h.GetHistoryBackup = func(
@@ -109,7 +110,7 @@ func (b backupHandlers) take(ctx context.Context, part backup.Part, id int64) (i
 	return id, err
 }
 
-// list returns the backups whose id matches a prefix such as "17*", newest first.
+// list returns the backups whose id matches a prefix such as "17*", by descending id.
 func (b backupHandlers) list(
 	ctx context.Context, part backup.Part, prefix contract.Opt[string],
 ) (list []backup.Info, err error) {
@@ -119,9 +120,6 @@ func (b backupHandlers) list(
 		})
 		return nil
 	})
-	if part == backup.History { // its ids need not increase
-		slices.SortStableFunc(list, func(x, y backup.Info) int { return y.CreatedAt.Compare(x.CreatedAt) })
-	}
 	return list, err
 }
 

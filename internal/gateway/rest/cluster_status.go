@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/tutti-io/tutti/feel"
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/local"
@@ -40,17 +42,11 @@ func (c *clusterStatusHandlers) register(h *contract.Handlers) {
 func (c *clusterStatusHandlers) status(
 	ctx context.Context, _ *contract.GetClusterStatusInput,
 ) (*contract.WithStatus[contract.ClusterStatusResponse], error) {
-	partitions, failed := c.api.cluster.Partitions(), 0
-	for _, p := range partitions {
-		if p.Err != nil {
-			failed++
-		}
-	}
-	code, status := http.StatusOK, contract.ClusterStatusStatusHealthy
+	code, status := http.StatusOK, healthOf(c.api.cluster.Partitions(), c.api.cluster.Err())
 	switch {
-	case failed == len(partitions), failed == 0 && c.api.cluster.Err() != nil:
-		code, status = http.StatusServiceUnavailable, contract.ClusterStatusStatusDown
-	case failed > 0, c.api.options.Maintenance.State().Recovering,
+	case status == contract.ClusterStatusStatusDown:
+		code = http.StatusServiceUnavailable
+	case c.api.options.Maintenance.State().Recovering,
 		slices.ContainsFunc(c.api.cluster.Leaders(), func(l cluster.Leader) bool { return l.Current == cluster.NoLeader }),
 		slices.ContainsFunc(c.api.cluster.Nodes(ctx), func(n cluster.NodeStatus) bool { return n.Unreachable }):
 		status = contract.ClusterStatusStatusDegraded
@@ -60,21 +56,40 @@ func (c *clusterStatusHandlers) status(
 	}, nil
 }
 
-// upgradeStatus compares the versions of the nodes. Each node converts its data before it serves requests.
+// healthOf returns DOWN if no partition can process commands, and DEGRADED if only some can. err is that of the
+// cluster, which includes those of the partitions.
+func healthOf(partitions []cluster.PartitionStatus, err error) contract.ClusterStatusStatus {
+	failed := 0
+	for _, p := range partitions {
+		if p.Err != nil {
+			failed++
+		}
+	}
+	switch {
+	case failed == len(partitions), failed == 0 && err != nil:
+		return contract.ClusterStatusStatusDown
+	case failed > 0:
+		return contract.ClusterStatusStatusDegraded
+	}
+	return contract.ClusterStatusStatusHealthy
+}
+
 func (c *clusterStatusHandlers) upgradeStatus(
 	ctx context.Context, _ *contract.GetClusterUpgradeStatusInput,
 ) (*contract.ClusterUpgradeStatusResponse, error) {
-	status, nodes := contract.ClusterUpgradeStatusStatusMigrated, c.api.cluster.Nodes(ctx)
-	for _, n := range nodes {
-		if n.Unreachable {
-			status = contract.ClusterUpgradeStatusStatusUnknown
-			break
-		}
-		if n.Version != nodes[0].Version {
-			status = contract.ClusterUpgradeStatusStatusMigrationInProgress
-		}
+	return &contract.ClusterUpgradeStatusResponse{Status: upgradeStatusOf(c.api.cluster.Nodes(ctx))}, nil
+}
+
+// upgradeStatusOf compares the versions of the nodes. Each node converts its data before it serves requests.
+func upgradeStatusOf(nodes []cluster.NodeStatus) contract.ClusterUpgradeStatusStatus {
+	reachable := slices.DeleteFunc(slices.Clone(nodes), func(n cluster.NodeStatus) bool { return n.Unreachable })
+	switch {
+	case slices.ContainsFunc(reachable, func(n cluster.NodeStatus) bool { return n.Version != reachable[0].Version }):
+		return contract.ClusterUpgradeStatusStatusMigrationInProgress
+	case len(reachable) < len(nodes):
+		return contract.ClusterUpgradeStatusStatusUnknown
 	}
-	return &contract.ClusterUpgradeStatusResponse{Status: status}, nil
+	return contract.ClusterUpgradeStatusStatusMigrated
 }
 
 func (c *clusterStatusHandlers) topology(
@@ -121,12 +136,22 @@ func (c *clusterStatusHandlers) balance() *contract.ClusterBalanceResponse {
 	return out
 }
 
-// rebalance waits until the nodes lead equal shares of the partitions.
+// rebalance waits until the nodes lead equal shares of the partitions. The request's settings tune Raft transfers, so
+// they are only validated.
 func (c *clusterStatusHandlers) rebalance(
 	ctx context.Context, in *contract.TriggerClusterRebalanceInput,
 ) (*contract.ClusterBalanceResponse, error) {
+	if err := cmp.Or(checkTimeout("replicationTimeout", in.Body.ReplicationTimeout),
+		checkTimeout("leaderWaitTimeout", in.Body.LeaderWaitTimeout)); err != nil {
+		return nil, err
+	}
 	before, startedAt := c.balance(), time.Now().UTC()
 	if in.DryRun {
+		plan := &contract.ClusterRunningRebalance{RebalanceID: c.rebalances.Load() + 1, StartedAt: startedAt, DryRun: true}
+		for _, p := range before.Partitions {
+			plan.Partitions = append(plan.Partitions, toPlannedTransfer(p))
+		}
+		before.RunningRebalance = plan
 		return before, nil
 	}
 	if err := c.api.cluster.Rebalance(ctx); err != nil {
@@ -141,14 +166,29 @@ func (c *clusterStatusHandlers) rebalance(
 		if p.CurrentLeader != before.Partitions[i].CurrentLeader {
 			result = contract.ClusterRebalanceOperationPartitionResultTransferred
 		}
-		done.Partitions = append(done.Partitions, contract.ClusterRebalanceOperationPartition{
-			PartitionID: p.PartitionID, PhysicalTenantID: p.PhysicalTenantID,
-			CurrentLeader: p.CurrentLeader, DesiredLeader: p.DesiredLeader,
-			Progress: contract.ClusterRebalanceOperationPartitionProgressCompleted,
-			Result:   contract.Some(result),
-		})
+		transfer := toPlannedTransfer(p)
+		transfer.Progress = contract.ClusterRebalanceOperationPartitionProgressCompleted
+		transfer.Result = contract.Some(result)
+		done.Partitions = append(done.Partitions, transfer)
 	}
 	done.RebalanceID, out.LastCompletedRebalance = c.rebalances.Add(1), done
 	c.lastRebalance.Store(done)
 	return out, nil
+}
+
+func toPlannedTransfer(p contract.ClusterRebalancePartition) contract.ClusterRebalanceOperationPartition {
+	return contract.ClusterRebalanceOperationPartition{
+		PartitionID: p.PartitionID, PhysicalTenantID: p.PhysicalTenantID,
+		CurrentLeader: p.CurrentLeader, DesiredLeader: p.DesiredLeader,
+		Progress: contract.ClusterRebalanceOperationPartitionProgressPending,
+	}
+}
+
+// checkTimeout returns a 400 problem if a field is set and is not a positive duration.
+func checkTimeout(field string, text contract.Opt[string]) error {
+	duration, _ := feel.ParseDuration(text.Value())
+	if millis, _ := duration.AddToMillis(0); text.IsSet() && millis <= 0 {
+		return invalidField(field, "must be a positive ISO 8601 duration such as PT30S, found '"+text.Value()+"'")
+	}
+	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -25,6 +26,9 @@ func (a *API) registerClusterVariables(h *contract.Handlers) {
 	h.CreateTenantClusterVariable = func(
 		ctx context.Context, in *contract.CreateTenantClusterVariableInput,
 	) (*contract.ClusterVariableResult, error) {
+		if err := a.checkTenantExists(ctx, identity.Subject{ID: in.Body.Name, Tenant: in.TenantID}); err != nil {
+			return nil, err
+		}
 		return a.changeClusterVariable(ctx, clusterVariableCreation(in.TenantID, &in.Body))
 	}
 	h.UpdateGlobalClusterVariable = func(
@@ -65,6 +69,24 @@ func (a *API) registerClusterVariables(h *contract.Handlers) {
 			}, clusterVariableConverter(whole))
 		return &contract.ClusterVariableSearchQueryResult{Page: page, Items: items}, err
 	}
+}
+
+// checkTenantExists returns a 404 problem if the tenant of s does not exist. It leaves a caller without access to s
+// to the command, which responds with 403 whether or not the tenant exists.
+func (a *API) checkTenantExists(ctx context.Context, s identity.Subject) error {
+	ctx, cancel, err := a.awaitVisibility(ctx, a.cluster.WaitApplied) // another node may just have created the tenant
+	if err != nil {
+		return err
+	}
+	defer cancel()
+	if a.cluster.Directory().Container(identity.Ref{Type: identity.TypeTenant, ID: s.Tenant}) != nil {
+		return nil
+	}
+	access := a.cluster.Access(requestInfoFrom(ctx).principal)
+	if access != nil && !access.HasTenant(s.Tenant) || a.authorize(ctx, s) != nil {
+		return nil
+	}
+	return problemf(http.StatusNotFound, TitleNotFound, "the tenant '%s' does not exist: create it first", s.Tenant)
 }
 
 func (a *API) changeClusterVariable(

@@ -44,7 +44,8 @@ func TestDocumentsInBucket(t *testing.T) {
 		POST /documents/invoice/links?contentHash=` + hello + ` {"timeToLive":9223372036854775807} -> 400 timeToLive
 		POST /documents/invoice/links?contentHash=` + hello + ` {"timeToLive":999999999999} -> 400 604800000 milliseconds`)
 	link := s.send("POST", "/documents/invoice/links?contentHash="+hello, `{"timeToLive":60000}`)
-	s.expect(link, 201, remote.URL)
+	s.expect(link, 201, remote.URL, "X-Amz-Expires=60")
+	s.expect(s.send("POST", "/documents/invoice/links?contentHash="+hello, ""), 201, "X-Amz-Expires=3600")
 	resp, err := http.Get(link.text("url"))
 	if err != nil {
 		t.Fatal(err)

@@ -138,6 +138,7 @@ func TestMultiDocumentUpload(t *testing.T) {
 		207, `"fileName":"b.txt"`)
 	s.expect(s.upload("/documents/batch", "files=a.txt: 1", "files=b.txt: 2", "metadataList: [{}]"), 400,
 		"found 1 for 2 files")
+	s.expect(s.upload("/documents/batch", "files=: 1", "metadataList: \n[{}]"), 201, `"size":1`)
 	s.expect(s.upload("/documents/batch", "files=a.txt {: 1"), 400, "X-Document-Metadata")
 	s.expect(s.upload("/documents/batch", "files=a.txt: 1", "metadataList: [{}"), 400, "metadataList")
 	s.expect(s.upload("/documents/batch", "metadataList: []"), 400, "there is none")

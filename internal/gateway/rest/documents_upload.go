@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -213,7 +214,7 @@ func (u *uploadForm) readMetadata(part *multipart.Part, remaining *int64) error 
 	}
 	where := "part '" + part.FormName() + "'"
 	objects := []json.RawMessage{text}
-	if part.FormName() == "metadataList" && len(text) > 0 && text[0] == '[' {
+	if part.FormName() == "metadataList" && bytes.HasPrefix(bytes.TrimSpace(text), []byte("[")) {
 		if err := json.Unmarshal(text, &objects); err != nil {
 			return invalidMetadataError(where, err)
 		}

@@ -2,6 +2,7 @@ package rest
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/cluster"
@@ -61,4 +62,38 @@ func TestGlobalListenerIDsAreUnrestricted(t *testing.T) {
 		PUT /global-task-listeners/audit:a%20b {"type":"other","eventTypes":["creating"]} -> 200
 		GET /global-task-listeners/audit:a%20b -> 200 "type":"other"
 		DELETE /global-task-listeners/audit:a%20b -> 204`)
+}
+
+func TestGlobalListenerEventsAndRetries(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deploy("plain.bpmn")
+	s.must("POST", "/global-task-listeners", `{"id":"all","type":"all","eventTypes":["all"],"priority":1,"retries":7}`)
+	events := []string{"creating", "assigning", "updating", "completing", "canceling"}
+	for _, event := range events {
+		s.must("POST", "/global-task-listeners", fmt.Sprintf(`{"id":%q,"type":%[1]q,"eventTypes":[%[1]q]}`, event))
+	}
+	run := func(event string) {
+		for i, listener := range []string{event, "all"} {
+			job := s.must("POST", "/jobs/activation",
+				`{"type":"`+listener+`","timeout":60000,"maxJobsToActivate":1,"requestTimeout":60000}`)
+			s.expect(job, 200, `"listenerEventType":"`+strings.ToUpper(event), fmt.Sprintf(`"retries":%d`, []int{3, 7}[i]))
+			s.complete(job, `{}`)
+		}
+	}
+	// during runs the listeners of an event while the request that waits for them is pending.
+	during := func(event, method, path, body string) {
+		done := make(chan testResponse)
+		go func() { done <- s.send(method, path, body) }()
+		run(event)
+		s.expect(<-done, 204)
+	}
+	instance := s.start("plain", `{}`)
+	run("creating")
+	task := "/user-tasks/" + s.taskOf(instance)
+	during("assigning", "POST", task+"/assignment", `{"assignee":"bo"}`)
+	during("updating", "PATCH", task, `{"changeset":{"priority":1}}`)
+	during("completing", "POST", task+"/completion", `{}`)
+	instance = s.start("plain", `{}`)
+	run("creating")
+	during("canceling", "POST", "/process-instances/"+instance+"/cancellation", `{}`)
 }

@@ -3,6 +3,7 @@ package rest
 import (
 	"context"
 	"iter"
+	"strings"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
@@ -98,7 +99,7 @@ func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 	}
 	h.UpdateUser = func(ctx context.Context, in *contract.UpdateUserInput) (*contract.UserResult, error) {
 		user := identity.User{Username: in.Username, Name: in.Body.Name.Value(), Email: in.Body.Email.Value()}
-		if password := in.Body.Password.Value(); password != "" {
+		if password := in.Body.Password.Value(); !isBlank(password) {
 			user.Password = identity.HashPassword(password)
 		}
 		u, err := execute[*identity.User](ctx, ih.api, &globaltables.ChangeUser{Change: globaltables.Update, User: user})
@@ -136,9 +137,12 @@ func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 	}
 }
 
+// isBlank reports whether a password is empty or only white space. Such a password is never stored.
+func isBlank(password string) bool { return strings.TrimSpace(password) == "" }
+
 func newUser(r *contract.UserRequest) (identity.User, error) {
-	if r.Password == "" {
-		return identity.User{}, invalidField("password", "must not be empty")
+	if isBlank(r.Password) {
+		return identity.User{}, invalidField("password", "must not be blank")
 	}
 	return identity.User{
 		Username: r.Username,

@@ -9,13 +9,15 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// changeContainer creates or updates a group, role or tenant.
+// changeContainer creates or updates a group, role or tenant. An update without a description keeps it.
 func (ih identityHandlers) changeContainer(
 	ctx context.Context, change globaltables.Change, t identity.Type, id, name string, description contract.Opt[string],
 ) (*identity.Container, error) {
 	return execute[*identity.Container](ctx, ih.api, &globaltables.ChangeContainer{
 		Change:    change,
 		Container: identity.Container{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()},
+
+		KeepsDescription: !description.IsSet(),
 	})
 }
 
@@ -149,11 +151,13 @@ func (ih identityHandlers) registerTenants(h *contract.Handlers) {
 		}
 		return returningPointer(toTenant)(b), nil
 	}
+	fields := containerFields("tenantId")
+	fields["key"] = func(b *identity.Container) string { return zeroPad(b.Number) }
 	h.SearchTenants = func(
 		ctx context.Context, in *contract.SearchTenantsInput,
 	) (*contract.TenantSearchQueryResult, error) {
 		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Containers(identity.TypeTenant), idOf,
-			containerFields("tenantId"), withLikeParameter(ctx, &in.Body, "tenantId", "name"), toTenant)
+			fields, withLikeParameter(ctx, &in.Body, "tenantId", "name"), toTenant)
 		return &contract.TenantSearchQueryResult{Page: page, Items: items}, err
 	}
 }

@@ -128,8 +128,11 @@ func (m maintenanceHandlers) restoreCluster(
 	}
 	request := contract.RestoreRequest{From: in.Body.From, To: in.Body.To, BackupIDs: in.Body.BackupIDs}
 	for id, override := range in.Body.Overrides {
-		if err := checkPhysicalTenant(contract.Some(id)); err != nil {
-			return nil, err
+		if in.PhysicalTenantID.Value() != "" {
+			return nil, invalidField("overrides", "cannot be combined with the parameter physicalTenantId")
+		}
+		if err := local.CheckPhysicalTenant(id); err != nil {
+			return nil, problemf(http.StatusNotFound, TitleNotFound, "%v", err)
 		}
 		request = override
 	}

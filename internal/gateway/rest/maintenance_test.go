@@ -3,6 +3,8 @@ package rest
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"os"
@@ -107,7 +109,14 @@ func TestBackupOperations(t *testing.T) {
 		s.runScript(below(`
 			GET ~/backups/runtime -> 200 [{"backupId":20
 			GET ~/backups/runtime?prefix=1* -> 200 [{"backupId":17
-			GET ~/backups/history -> 200 [{"backupId":3
+			GET /backups/history -> 200 [{"backupId":3
+			GET /cluster/v2/backups/history -> 200 [{"backupId":17
+			GET ~/backups/history?prefix=3*&verbose=false -> 200 "snapshotName":"backup-3.tar","startTime":"2
+			GET ~/backups/history?prefix=2* -> 200 []
+			GET ~/backups/runtime?prefix=1 -> 400 prefix
+			GET ~/backups/runtime/17 -> 200 "partitionId":1,"snapshotId":"backup-17.tar","state":"COMPLETED"
+			POST ~/backups/runtime {"backupId":0} -> 400 backupId
+			POST ~/backups/history {} -> 400 backupId
 			GET ~/backups/runtime/state -> 200 "checkpointId":20
 			DELETE ~/backups/runtime/state -> 204
 			GET ~/backups/runtime/state -> 200 "backupStates":[]
@@ -147,6 +156,8 @@ func TestUnknownPhysicalTenantParameter(t *testing.T) {
 	}
 	s.runScript(`
 		POST /cluster/v2/restore {"overrides":{"other":{}}} -> 404 physical tenant
+		POST /cluster/v2/restore?physicalTenantId=default {"overrides":{"default":{}}} -> 400 overrides
+		PATCH /cluster/v2/mode?mode=PROCESSING&physicalTenantId= -> 200
 		PATCH /cluster/v2/mode?mode=PROCESSING&physicalTenantId=default -> 200 "plannedChanges":[]`)
 }
 
@@ -247,17 +258,65 @@ func TestClusterStatusAndRebalance(t *testing.T) {
 		GET /cluster/v2/topology -> 200 "partitionsCount":2,"physicalTenantId":"default"
 		GET /cluster/v2/rebalance -> 200 "runningRebalance":null,"state":"BALANCED"
 		POST /cluster/v2/rebalance?dryRun=true -> 202 "lastCompletedRebalance":null
-		POST /cluster/v2/rebalance -> 202 ALREADY_LEADER
+		POST /cluster/v2/rebalance?dryRun=true -> 202 "dryRun":true,"partitions":[{"currentLeader":"
+		POST /cluster/v2/rebalance?dryRun=true -> 202 "partitionId":2,"physicalTenantId":"default","progress":"PENDING"
+		POST /cluster/v2/rebalance {"replicationTimeout":"30s"} -> 400 replicationTimeout
+		POST /cluster/v2/rebalance {"leaderWaitTimeout":"-PT1S"} -> 400 leaderWaitTimeout
+		POST /cluster/v2/rebalance {"maxTransferAttempts":0} -> 400 maxTransferAttempts
+		POST /cluster/v2/rebalance {"replicationTimeout":"PT5S","replicationLagThreshold":0} -> 202 ALREADY_LEADER
 		GET /cluster/v2/rebalance -> 200 "rebalanceId":1,"result":"COMPLETED"
 		DELETE /cluster/v2/rebalance -> 200 "wasRunning":false`)
 	s = s.withOptions(APIOptions{Protected: true})
 	s.runScript(`
+		GET /license -> 200 "licenseType":"Apache-2.0","validLicense":true
 		GET /cluster/v2/status -> 200 HEALTHY
 		GET /cluster/v2/status/upgrade -> 200 MIGRATED`)
 	if err := s.cluster.Close(); err != nil {
 		t.Fatal(err)
 	}
 	s.runScript(`GET /cluster/v2/status -> 503 DOWN`)
+}
+
+func TestFailedBackupReportsItsReason(t *testing.T) {
+	controller := newController(t, maintenance.Options{}, t.TempDir(),
+		func(context.Context, io.Writer) error { return errors.New("no space") })
+	s := open(t, cluster.Options{}, APIOptions{Maintenance: controller})
+	id := fmt.Sprint(s.must("POST", "/backups/runtime", "").at("backupId")) // generated
+	s.must("POST", "/backups/history", `{"backupId":1}`)
+	for _, path := range []string{"/backups/runtime/" + id, "/backups/history/1"} {
+		s.awaitText(path, "FAILED")
+		for _, base := range []string{"", "/cluster/v2"} {
+			s.expect(s.send("GET", base+path, ""), 200, `"failureReason":"no space"`, `"state":"FAILED"`)
+		}
+	}
+}
+
+func TestOneHealthyPartitionKeepsTheClusterUp(t *testing.T) {
+	broken := errors.New("broken")
+	for _, c := range []struct {
+		first, second, cluster error
+		want                   contract.ClusterStatusStatus
+	}{{nil, nil, nil, "HEALTHY"}, {broken, nil, broken, "DEGRADED"}, {broken, broken, broken, "DOWN"}, {nil, nil, broken, "DOWN"}} {
+		if got := healthOf([]cluster.PartitionStatus{{Err: c.first}, {Err: c.second}}, c.cluster); got != c.want {
+			t.Errorf("%v: got %s", c, got)
+		}
+	}
+}
+
+func TestUpgradeStatusComparesReachableNodes(t *testing.T) {
+	for versions, want := range map[string]contract.ClusterUpgradeStatusStatus{
+		"1 1": "MIGRATED", "1 2": "MIGRATION_IN_PROGRESS", "1 ?": "UNKNOWN", "? 1 2": "MIGRATION_IN_PROGRESS",
+	} {
+		var nodes []cluster.NodeStatus
+		for _, version := range strings.Fields(versions) {
+			node := cluster.NodeStatus{Unreachable: version == "?"}
+			node.Version = version
+			nodes = append(nodes, node)
+		}
+		if got := upgradeStatusOf(nodes); got != want {
+			t.Errorf("%s: got %s, want %s", versions, got, want)
+		}
+	}
 }
 
 // unavailableDatabase rejects changes as a node does that has lost its database.

@@ -24,9 +24,10 @@ func (ih identityHandlers) changeOwnPassword(
 			"only users who logged in with a password can change it here; with OIDC, change it at the identity provider")
 	}
 	var given struct{ CurrentPassword, NewPassword string }
-	if json.NewDecoder(http.MaxBytesReader(w, r.Body, maxLoginBody)).Decode(&given) != nil || given.NewPassword == "" {
+	if json.NewDecoder(http.MaxBytesReader(w, r.Body, maxLoginBody)).Decode(&given) != nil ||
+		isBlank(given.NewPassword) {
 		return problemf(http.StatusBadRequest, TitleBadRequest,
-			`expected {"currentPassword": …, "newPassword": …} of at most %d bytes, with a non-empty new password`,
+			`expected {"currentPassword": …, "newPassword": …} of at most %d bytes, with a non-blank new password`,
 			maxLoginBody)
 	}
 	user, problem := ih.api.passwords.login(r, principal.ID, given.CurrentPassword)

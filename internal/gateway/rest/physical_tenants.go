@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"strings"
@@ -34,9 +35,9 @@ func StripPhysicalTenant(next http.Handler) http.Handler {
 	})
 }
 
-// checkPhysicalTenant returns a 404 problem if id is set and names an unknown physical tenant.
+// checkPhysicalTenant returns a 404 problem if id is not empty and names an unknown physical tenant.
 func checkPhysicalTenant(id contract.Opt[string]) error {
-	if err := local.CheckPhysicalTenant(id.Or(local.PhysicalTenant)); err != nil {
+	if err := local.CheckPhysicalTenant(cmp.Or(id.Value(), local.PhysicalTenant)); err != nil {
 		return problemf(http.StatusNotFound, TitleNotFound, "%v", err)
 	}
 	return nil

@@ -137,6 +137,10 @@ func TestGroupsComeFromTokenClaim(t *testing.T) {
 	s, server, _ := openWithProvider(t, oidc.Config{GroupsClaim: "groups"})
 	s.withToken(server, jwt.MapClaims{"sub": "ada"}).runScript(`
 		POST /groups {"groupId":"crew","name":"Crew"} -> 403 managed by the identity provider
+		POST /groups/search {} -> 403 managed by the identity provider
+		PUT /roles/connectors/groups/%2Fsales%20team -> 204
+		PUT /tenants/%3Cdefault%3E/groups/%2Fsales%20team -> 204
+		GET /system/configuration -> 200 "isLoginDelegated":true
 		PUT /roles/readonly-admin/groups/crew -> 204`)
 	s.withToken(server, jwt.MapClaims{"sub": "bo", "groups": []string{"crew"}}).runScript(
 		`GET /authentication/me -> 200 "roles":["readonly-admin"]`)

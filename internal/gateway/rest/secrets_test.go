@@ -282,7 +282,10 @@ func TestListAndResolveSecrets(t *testing.T) {
 		"<240>", strings.Repeat("x", 240)).Replace
 	s.as("ada").runScript(expand(`
 		POST /secrets/list {} -> 200 ["@A","@AB","@BINARY","@LARGE","@NESTED","@a-b"]
+		POST /secrets/list -> 200 "@A"
 		POST /secrets/list [] -> 400
+		POST /secrets/resolve {} -> 400 references
+		POST /secrets/resolve {"references":"@A"} -> 400 references
 		POST /secrets/resolve {"references":[<20>]} -> 200 {"errors":[],"resolved":[{"reference":"@A","value":"alpha"}]}
 		POST /secrets/resolve {"references":[<20>,"@A"]} -> 400
 		POST /secrets/resolve {"references":[null]} -> 400
@@ -302,6 +305,9 @@ func TestListAndResolveSecrets(t *testing.T) {
 		POST /secrets/resolve {"references":["@NONE"]} -> 200 ACCESS_DENIED
 		POST /audit-logs/search {"filter":{"actorId":"bo","result":"SUCCESS"}} -> 200 "entityKey":"@AB"
 		POST /audit-logs/search {"filter":{"actorId":"bo","result":"FAIL"}} -> 200 "entityKey":"@A"`))
+	s.as("ada").must("POST", "/users", `{"username":"cy","password":"secret"}`)
+	s.grant(identity.Ref{Type: identity.TypeUser, ID: "cy"}, "SECRET", "camunda.secrets.AB", "READ")
+	s.as("cy").runScript(expand(`POST /secrets/list {} -> 200 {"references":["@AB"]}`))
 	s.withOptions(APIOptions{Protected: true, Secrets: secretstore.Directory(filepath.Join(t.TempDir(), "none"))}).
 		as("ada").runScript(`POST /secrets/list {} -> 503`)
 }

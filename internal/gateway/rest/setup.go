@@ -120,7 +120,7 @@ func (s *Sessions) serveSetup(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	password := r.PostFormValue("password")
-	if password == "" {
+	if isBlank(password) {
 		content.Error = "A password is required."
 		renderPage(w, http.StatusBadRequest, content)
 		return

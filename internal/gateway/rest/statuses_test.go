@@ -33,9 +33,7 @@ func TestEveryOperationFailsAsListed(t *testing.T) {
 
 	each(http.StatusBadRequest, func(op *contract.Operation) { expect(op, http.StatusBadRequest, m.sendMalformed(op)) })
 	each(http.StatusNotFound, func(op *contract.Operation) {
-		// A tenant's variables can be created before the tenant.
-		if strings.Contains(op.Path, "{") && !isMemberSearch(op) && !isClusterOperation(op) &&
-			op.ID != "createTenantClusterVariable" {
+		if strings.Contains(op.Path, "{") && !isMemberSearch(op) && !isClusterOperation(op) {
 			expect(op, http.StatusNotFound, m.sendWithIDs(op, "nowhere", "2251799813999999"))
 		}
 	})

@@ -30,7 +30,7 @@ func (a *API) registerSystem(h *contract.Handlers) {
 	}
 	h.GetAuthentication = a.getAuthentication
 	h.GetStatus = func(context.Context, *contract.GetStatusInput) error {
-		if err := a.cluster.Err(); err != nil {
+		if err := a.cluster.Err(); err != nil && healthOf(a.cluster.Partitions(), err) == contract.ClusterStatusStatusDown {
 			return &Problem{Status: http.StatusServiceUnavailable, Title: "UNAVAILABLE", Detail: err.Error()}
 		}
 		return nil
