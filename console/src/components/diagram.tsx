@@ -60,7 +60,8 @@ export function Diagram({ xml, label, markers = {}, badges = [], selected, onSel
   const container = useRef<HTMLDivElement>(null)
   const [viewer, setViewer] = useState<Viewer>()
   const [elements, setElements] = useState<Shape[]>([])
-  const [failure, setFailure] = useState('')
+  const [failed, setFailed] = useState<{ xml: string; message: string }>()
+  const failure = failed?.xml === xml && failed.message // another model needs the container again
   const select = useRef(onSelect)
   select.current = onSelect
 
@@ -80,7 +81,7 @@ export function Diagram({ xml, label, markers = {}, badges = [], selected, onSel
       try {
         await created.importXML(xml)
       } catch (e) {
-        return isDisposed || setFailure((e as Error).message)
+        return isDisposed || setFailed({ xml, message: (e as Error).message })
       }
       if (isDisposed) return
       fitToViewport(created)

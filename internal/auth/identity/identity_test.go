@@ -83,7 +83,7 @@ func TestDirectoryIsImmutable(t *testing.T) {
 
 func TestRowRoundTrip(t *testing.T) {
 	for _, e := range []Entry{
-		&User{"ada", "Ada", "ada@example.com", []byte("hash")}, &Container{Ref{TypeRole, "clerk"}, "Clerk", "Does it"},
+		&User{"ada", "Ada", "ada@example.com", []byte("hash")}, &Container{Ref{TypeRole, "clerk"}, "Clerk", "Does it", 7},
 		&MappingRule{"ops", "Ops", "team", "ops"},
 		&Membership{Ref{TypeUser, "ada"}, Ref{TypeRole, "clerk"}},
 		&Authorization{7, Ref{TypeUser, "ada"}, contract.ResourceTypeMessage, All, "", []Permission{"READ"}},
