@@ -17,7 +17,6 @@ func (pb *processBuilder) readAttributes(e *Element, n *node) {
 	case MultiInstanceBody:
 		pb.readMultiInstance(e, n)
 		e.Listeners = pb.listeners(n, func(ev ListenerEvent) bool { return ev == ListenerBeforeAll })
-		e.ForCompensation = boolAttr(n, "isForCompensation", false)
 		return
 	}
 	pb.checkExtensions(n)
@@ -29,7 +28,6 @@ func (pb *processBuilder) readAttributes(e *Element, n *node) {
 		pb.readProcessAttributes(n)
 		return
 	}
-	e.ForCompensation = n.outer == e && boolAttr(n, "isForCompensation", false)
 	e.Inputs, e.Outputs = pb.mappings(n, "input"), pb.mappings(n, "output")
 	e.Resources = pb.linkedResources(n)
 	switch {

@@ -159,6 +159,7 @@ func (pb *processBuilder) addFlowNode(n *node, t ElementType, scope *Element) {
 	} else {
 		pb.addElement(n, t, scope)
 	}
+	n.outer.ForCompensation = boolAttr(n, "isForCompensation", false) // an ad-hoc sub-process reads it before its content
 	e := n.inner
 	if t == EventSubProcess {
 		scope.EventSubProcesses = append(scope.EventSubProcesses, e)
