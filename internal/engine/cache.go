@@ -2,8 +2,8 @@ package engine
 
 // evictIfFull removes an arbitrary entry from a full cache. Unlike evicting the oldest entry, this keeps most hits when
 // slightly more keys than fit are used in rotation.
-func evictIfFull[K comparable, V any](cache map[K]V) {
-	if len(cache) < maxCacheEntries {
+func evictIfFull[K comparable, V any](cache map[K]V, limit int) {
+	if len(cache) < limit {
 		return
 	}
 	for key := range cache {

@@ -8,7 +8,7 @@ import (
 func TestFullCacheEvictsOneEntry(t *testing.T) {
 	cache := map[string]int{}
 	for i := range maxCacheEntries + 10 {
-		evictIfFull(cache)
+		evictIfFull(cache, maxCacheEntries)
 		cache[fmt.Sprint(i)] = i
 	}
 	if len(cache) != maxCacheEntries {

@@ -69,7 +69,7 @@ func processDue(tx *Tx) *Ticked {
 	var todo []state.Due
 	next := int64(0)
 	tx.State.EachDue(tx.engine.earliestDue, func(d state.Due) bool {
-		if d.At > tx.now || len(todo) == maxDuePerTick {
+		if d.At > tx.now || len(todo) == tx.engine.tuning.DuePerTick {
 			next = d.At
 			return false
 		}

@@ -119,7 +119,7 @@ func terminateOuterHandlers(tx *Tx, n *Node) {
 	}
 	for _, key := range tx.Instances.Children(outer.Instance.Key) {
 		if tx.Instances.Get(key).Compensates == n.Instance.Key {
-			tx.Schedule(n.Instance.Root, Step{Op: OpTerminate, Key: key})
+			tx.Lifecycle.scheduleTermination(n, Step{Op: OpTerminate, Key: key})
 		}
 	}
 }

@@ -121,7 +121,7 @@ func beginDelivery(tx *Tx, s *state.MessageSub, m *state.Message, request uint64
 	markCorrelated(tx, m, s.ProcessID)
 	s.After = max(s.After, m.Key) // an idle subscription has already received all older messages
 	if !s.Moved {
-		evictIfFull(tx.engine.correlatedUpTo)
+		evictIfFull(tx.engine.correlatedUpTo, tx.engine.tuning.CacheEntries)
 		tx.engine.correlatedUpTo[s.Target()] = s.After
 	}
 	s.Message, s.Request, s.MessageVars, s.ByBusinessID = m.Key, request, m.Variables, m.BusinessID != ""

@@ -26,7 +26,7 @@ func (ds *Definitions) latestKey(tenant, id string) int64 {
 	if def == nil {
 		return 0
 	}
-	evictIfFull(ds.tx.engine.latestVersions)
+	evictIfFull(ds.tx.engine.latestVersions, ds.tx.engine.tuning.CacheEntries)
 	ds.tx.engine.latestVersions[name] = def.Key
 	return def.Key
 }

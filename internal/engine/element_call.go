@@ -86,7 +86,7 @@ func variablesForChild(tx *Tx, n *Node) ([]byte, *Failure) {
 
 func (callActivity) terminate(tx *Tx, n *Node) bool {
 	if n.Instance.Called != 0 {
-		tx.Schedule(n.Instance.Root, Step{Op: OpTerminate, Key: n.Instance.Called, Loop: n.terminationFlag()})
+		tx.Lifecycle.scheduleTermination(n, Step{Op: OpTerminate, Key: n.Instance.Called, Loop: n.terminationFlag()})
 		return false
 	}
 	return true

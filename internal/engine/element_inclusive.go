@@ -15,8 +15,8 @@ func init() {
 	})
 }
 
-// inclusiveGateway takes every flow whose condition is true, or else the default flow. As a join it waits while an
-// active element of its scope can still reach an incoming flow that has no token.
+// inclusiveGateway takes every flow whose condition is true, or else the default flow. As a join it waits while a
+// token of its scope can still reach an incoming flow that has no token.
 type inclusiveGateway struct{ passThrough }
 
 func (inclusiveGateway) leave(tx *Tx, n *Node) ([]*bpmn.Flow, *Failure) {

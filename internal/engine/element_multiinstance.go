@@ -5,7 +5,6 @@ import (
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // init registers the element types that this file implements.
@@ -16,6 +15,9 @@ func init() {
 		onChildCompleted: onIterationCompleted,
 	})
 }
+
+// loopChunk is the number of input items that are stored in one row and started in one step. Stored rows depend on it.
+const loopChunk = 256
 
 // multiInstance runs an activity once per item of the input collection, in parallel or sequentially. The collection is
 // evaluated once, when the body is activated.
@@ -38,9 +40,10 @@ func (multiInstance) begin(tx *Tx, n *Node) (bool, *Failure) {
 		return false, nil
 	}
 	n.Instance.Total, n.Instance.Remaining = int32(len(items)), int32(len(items))
-	for from := 0; from < len(items); from += state.LoopChunk {
-		chunk, texts := make([][]byte, 0, state.LoopChunk), []byte(nil) // the items of a chunk share one buffer
-		for _, item := range items[from:min(len(items), from+state.LoopChunk)] {
+	size := tx.engine.tuning.LoopChunk
+	for from := 0; from < len(items); from += size {
+		chunk, texts := make([][]byte, 0, size), []byte(nil) // the items of a chunk share one buffer
+		for _, item := range items[from:min(len(items), from+size)] {
 			begin := len(texts)
 			texts = item.AppendJSON(texts)
 			chunk = append(chunk, texts[begin:len(texts):len(texts)])
@@ -52,7 +55,7 @@ func (multiInstance) begin(tx *Tx, n *Node) (bool, *Failure) {
 		}
 	}
 	if loop.Sequential {
-		startItem(tx, n, 1, tx.State.Loops.TakeItem(n.Instance.Key, 1))
+		startItem(tx, n, 1, tx.State.Loops.TakeItem(n.Instance.Key, 1, size))
 	}
 	return true, nil
 }
@@ -63,7 +66,8 @@ func startItems(tx *Tx, body *Node, from int32, items [][]byte) {
 		startItem(tx, body, from+int32(i), item)
 	}
 	if body.Instance.Remaining > 0 {
-		tx.Schedule(body.Instance.Root, Step{Op: opStartItems, Key: body.Instance.Key, At: int64(from) + state.LoopChunk})
+		next := int64(from) + int64(tx.engine.tuning.LoopChunk)
+		tx.Schedule(body.Instance.Root, Step{Op: opStartItems, Key: body.Instance.Key, At: next})
 	}
 }
 
@@ -145,7 +149,8 @@ func onIterationCompleted(tx *Tx, body, n *Node) *Failure {
 	body.Instance.Finished++
 	tx.Instances.MarkDirty(body.Instance)
 	if body.Instance.Remaining > 0 && loop.Sequential {
-		startItem(tx, body, n.Instance.Loop+1, tx.State.Loops.TakeItem(body.Instance.Key, n.Instance.Loop+1))
+		next := n.Instance.Loop + 1
+		startItem(tx, body, next, tx.State.Loops.TakeItem(body.Instance.Key, next, tx.engine.tuning.LoopChunk))
 	}
 	return nil
 }

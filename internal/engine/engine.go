@@ -75,12 +75,18 @@ type Engine struct {
 
 // tuning holds the limits and hooks that tests override.
 type tuning struct {
-	StepLimit   int                 // defaults to maxCommandSteps
-	MaxHops     int32               // defaults to maxHops
-	InlineLimit int                 // for migrations; defaults to MaxInlineInstances
-	ScanChunk   int                 // for scans of joins and conditions; defaults to MaxChunk
-	BeforeStep  func(Step)          // optional; may panic to simulate a bug
-	OnEmit      func(record.Record) // optional; sees every record, including those that are later replaced
+	StepLimit     int                 // defaults to maxCommandSteps
+	MaxHops       int32               // defaults to maxHops
+	InlineLimit   int                 // for migrations; defaults to MaxInlineInstances
+	ScanChunk     int                 // instances or subscriptions that one step processes; defaults to MaxChunk
+	LoopChunk     int                 // defaults to loopChunk; it must not change while a multi-instance activity is active
+	OutputMerges  int                 // defaults to maxOutputMerges
+	StepsPerRow   int                 // defaults to maxStepsPerRow
+	ReleasedSteps int                 // defaults to maxReleasedSteps
+	DuePerTick    int                 // defaults to maxDuePerTick
+	CacheEntries  int                 // defaults to maxCacheEntries; does not apply to parsed models
+	BeforeStep    func(Step)          // optional; may panic to simulate a bug
+	OnEmit        func(record.Record) // optional; sees every record, including those that are later replaced
 }
 
 // New returns the engine of a partition. Callers normally use commands.NewEngine, which supplies the extensions.
@@ -92,10 +98,16 @@ func New(o Options, extensions Extensions) *Engine {
 		opts:       o,
 		extensions: extensions,
 		tuning: tuning{
-			StepLimit:   maxCommandSteps,
-			MaxHops:     maxHops,
-			InlineLimit: MaxInlineInstances,
-			ScanChunk:   MaxChunk,
+			StepLimit:     maxCommandSteps,
+			MaxHops:       maxHops,
+			InlineLimit:   MaxInlineInstances,
+			ScanChunk:     MaxChunk,
+			LoopChunk:     loopChunk,
+			OutputMerges:  maxOutputMerges,
+			StepsPerRow:   maxStepsPerRow,
+			ReleasedSteps: maxReleasedSteps,
+			DuePerTick:    maxDuePerTick,
+			CacheEntries:  maxCacheEntries,
 		},
 		latestVersions:   map[string]int64{},
 		clusterVariables: map[string]ClusterVariableContext{},

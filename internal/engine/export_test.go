@@ -53,3 +53,9 @@ var (
 	FindCancelListener = findCancelListener
 	IsAdHocDone        = isAdHocDone
 )
+
+// SetThresholds sets every size of a chunk, buffer, cache or time slice to n.
+func (t *tuning) SetThresholds(n int) {
+	t.StepLimit, t.InlineLimit, t.ScanChunk, t.LoopChunk, t.OutputMerges = n, n, n, n, n
+	t.StepsPerRow, t.ReleasedSteps, t.DuePerTick, t.CacheEntries = n, n, n, n
+}

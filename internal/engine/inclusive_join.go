@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"slices"
+
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -57,7 +59,7 @@ func (scan *joinScan) scanFrom(gateway int32, after int64) {
 			return
 		}
 		if gateway == tx.engine.firstWaitingJoin[scope.Instance.Key] && next > gateway {
-			evictIfFull(tx.engine.firstWaitingJoin)
+			evictIfFull(tx.engine.firstWaitingJoin, tx.engine.tuning.CacheEntries)
 			tx.engine.firstWaitingJoin[scope.Instance.Key] = next
 		}
 		if next != gateway {
@@ -78,6 +80,8 @@ func (scan *joinScan) scanFrom(gateway int32, after int64) {
 		case tokensOnFlows(scope.Instance) > 0: // a token has started moving since the scan began
 			scan.yield(gateway, after)
 			return
+		case scan.awaitsOtherJoin(el, taken):
+			gateway, after = gateway+1, 0
 		default:
 			scan.fire(el, taken)
 			return
@@ -99,7 +103,7 @@ func (scan *joinScan) canBeReached(gateway *bpmn.Element, taken []int32, after i
 	after = max(after, e.joinCursors[cursor], e.joinCursors[deletedCursor])
 	children := scan.tx.State.ChildrenAfter(scan.scope.Instance.Key, after, e.tuning.ScanChunk)
 	if len(children) > 0 && after == e.joinCursors[deletedCursor] {
-		evictIfFull(e.joinCursors)
+		evictIfFull(e.joinCursors, e.tuning.CacheEntries)
 		e.joinCursors[deletedCursor] = children[0] - 1
 	}
 	seen := 0
@@ -110,13 +114,48 @@ func (scan *joinScan) canBeReached(gateway *bpmn.Element, taken []int32, after i
 	}
 	scan.spent += seen
 	if seen*8 > e.tuning.ScanChunk { // a short scan is not worth a cache entry
-		evictIfFull(e.joinCursors)
+		evictIfFull(e.joinCursors, e.tuning.CacheEntries)
 		e.joinCursors[cursor] = after
 	}
 	if reachable || len(children) < e.tuning.ScanChunk {
 		return reachable, 0
 	}
 	return false, after
+}
+
+// awaitsOtherJoin reports whether a token that waits at another join can reach an incoming flow without a token. As
+// BPMN specifies, it does not count if it can also reach a flow that has one: in a loop, two joins would otherwise wait
+// for each other.
+func (scan *joinScan) awaitsOtherJoin(gateway *bpmn.Element, taken []int32) bool {
+	e, model := scan.tx.engine, scan.scope.Model
+	up, _ := e.upstreamOf(model, gateway, taken)
+	var upstreamOfTaken *upstreamSet
+	for from := up.elements.next(0); from >= 0; scan.spent++ {
+		other, tokens := scan.tx.State.Joins.Next(scan.scope.Instance.Key, from)
+		if len(tokens) == 0 {
+			return false
+		}
+		if up.elements.has(other) {
+			if upstreamOfTaken == nil {
+				upstreamOfTaken, _ = e.upstreamOf(model, gateway, otherIncomingFlows(gateway, taken))
+			}
+			if !upstreamOfTaken.elements.has(other) {
+				return true
+			}
+		}
+		from = up.elements.next(other + 1)
+	}
+	return false
+}
+
+// otherIncomingFlows returns the indexes of the incoming flows of a gateway that are not in the sorted list flows.
+func otherIncomingFlows(gateway *bpmn.Element, flows []int32) (others []int32) {
+	for _, f := range gateway.Incoming {
+		if _, found := slices.BinarySearch(flows, int32(f.Index)); !found {
+			others = append(others, int32(f.Index))
+		}
+	}
+	return others
 }
 
 // yield schedules a step that resumes the scan.

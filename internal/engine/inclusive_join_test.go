@@ -25,6 +25,10 @@ func (s *stateSnapshot) checkJoins(tx *engine.Tx, report func(string, ...any)) {
 			comes = comes || i.Scope == at.scope && leadsTo(scope.Model.Process.Elements[i.Element], gateway, taken,
 				map[*bpmn.Element]bool{gateway: true})
 		}
+		for other := range s.joins {
+			comes = comes || other.scope == at.scope && leadsTo(scope.Model.Process.Elements[other.gateway], gateway, taken,
+				map[*bpmn.Element]bool{gateway: true})
+		}
 		if !comes {
 			report("%s waits in %d, but no token can reach it", gateway.ID, at.scope)
 		}

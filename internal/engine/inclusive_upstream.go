@@ -2,6 +2,7 @@ package engine
 
 import (
 	"encoding/binary"
+	"math/bits"
 	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
@@ -17,6 +18,16 @@ const maxUpstreamWords = 1 << 21
 type elementSet []uint64
 
 func (s elementSet) has(element int32) bool { return s[element>>6]&(1<<(element&63)) != 0 }
+
+// next returns the first element of the set that is not below from, or -1.
+func (s elementSet) next(from int32) int32 {
+	for ; int(from>>6) < len(s); from = (from | 63) + 1 {
+		if rest := s[from>>6] >> (from & 63); rest != 0 {
+			return from + int32(bits.TrailingZeros64(rest))
+		}
+	}
+	return -1
+}
 
 // add inserts el and reports whether it was absent.
 func (s elementSet) add(el *bpmn.Element) bool {

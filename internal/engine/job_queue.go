@@ -68,7 +68,7 @@ type jobQueueReader struct {
 func (js *Jobs) readQueue(q JobQueue, from *JobCursor, pageSize int) jobQueueReader {
 	ranges, ok := js.tx.engine.jobRanges[q]
 	if !ok {
-		evictIfFull(js.tx.engine.jobRanges)
+		evictIfFull(js.tx.engine.jobRanges, js.tx.engine.tuning.CacheEntries)
 		ranges = jobRanges{wholeJobQueue}
 		js.tx.engine.jobRanges[q] = ranges
 	}

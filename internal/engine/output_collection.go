@@ -32,11 +32,13 @@ func bufferOutput(tx *Tx, body, n *Node) *Failure {
 	body.Instance.BufferedOutputs++
 	tx.Instances.MarkDirty(body.Instance)
 	// a conditional event must see each result, and an overwritten collection must fail the next one
-	if int(body.Instance.BufferedOutputs) > int(body.Instance.Total)/maxOutputMerges ||
+	if int(body.Instance.BufferedOutputs) > int(body.Instance.Total)/tx.engine.tuning.OutputMerges ||
 		body.Model.watchesVariable(loop.OutputCollection, false) || body.Instance.OutputOverwritten {
-		return tx.Variables.MergeOutputs(body)
+		if f = tx.Variables.MergeOutputs(body); f != nil {
+			dropBufferedOutputs(tx, body) // only this result, which the retry buffers again; it must not fail others
+		}
 	}
-	return nil
+	return f
 }
 
 // MergeOutputs merges the buffered results of a multi-instance body into its output collection.

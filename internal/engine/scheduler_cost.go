@@ -17,7 +17,7 @@ func (sc *Scheduler) recordCost(key any) {
 	penalties := sc.tx.engine.expensive
 	switch penalty := penalties[key]; {
 	case sc.tx.Expressions.budget != nil && sc.tx.Expressions.budget.Spent() >= expensiveThreshold:
-		evictIfFull(penalties)
+		evictIfFull(penalties, sc.tx.engine.tuning.CacheEntries)
 		penalties[key] = expensivePenalty
 	case penalty > 1:
 		penalties[key] = penalty - 1

@@ -122,7 +122,7 @@ const firstRow = 1 << 40
 // dequeueRow removes and returns the first row of steps.
 func (sc *Scheduler) dequeueRow(queue *stepQueue) []Step {
 	if queue.header.First == 0 {
-		n := min(len(queue.unflushed), maxStepsPerRow)
+		n := min(len(queue.unflushed), sc.tx.engine.tuning.StepsPerRow)
 		steps := queue.unflushed[:n:n]
 		queue.unflushed = queue.unflushed[n:]
 		return steps
@@ -157,7 +157,7 @@ func DecodeSteps(data []byte) []Step {
 func (sc *Scheduler) flush() {
 	for _, queue := range sc.queueOrder {
 		for len(queue.unflushed) > 0 {
-			n := min(len(queue.unflushed), maxStepsPerRow)
+			n := min(len(queue.unflushed), sc.tx.engine.tuning.StepsPerRow)
 			if queue.header.First == 0 {
 				queue.header.First, queue.header.Last = firstRow, firstRow-1
 			}

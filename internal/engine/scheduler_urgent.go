@@ -4,7 +4,7 @@ import "slices"
 
 // An urgent step runs directly after the step or command that causes it, ahead of its owner's pending and queued steps.
 // Conditional events need this: in first-in, first-out order, a later step could change the variable again or complete
-// the activity before the condition is evaluated.
+// the activity before the condition is evaluated. So does the termination of a scope's content.
 
 // scheduleUrgent appends an urgent step of root. It is an ordinary step if root is stopped or being migrated, because
 // no step may run then.
@@ -45,11 +45,15 @@ func (sc *Scheduler) runUrgentSteps() bool {
 
 // queueUrgentSteps moves the urgent steps that did not fit into the time slice to the front of their queues.
 func (sc *Scheduler) queueUrgentSteps() {
-	for _, s := range slices.Backward(sc.urgent) {
+	end := len(sc.urgent) // of the row that is being collected
+	for i, s := range slices.Backward(sc.urgent) {
 		if s.Payload != nil {
-			s.Data = encodePayload(s.Payload)
+			sc.urgent[i].Data = encodePayload(s.Payload)
 		}
-		sc.EnqueueFront(s.Root, []Step{s})
+		if i == 0 || sc.urgent[i-1].Root != s.Root || end-i == sc.tx.engine.tuning.StepsPerRow {
+			sc.EnqueueFront(s.Root, sc.urgent[i:end])
+			end = i
+		}
 	}
 	sc.urgent = nil
 }

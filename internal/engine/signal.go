@@ -49,7 +49,7 @@ func (r *signalProgress) Fields(c *codec.Codec) {
 
 // deliverSignal triggers the next chunk of subscriptions, each in its own step.
 func deliverSignal(tx *Tx, r *signalProgress) {
-	chunk := chunkSizeFor(len(r.Variables))
+	chunk := min(tx.engine.tuning.ScanChunk, 1+maxChunkBytes/(len(r.Variables)+1))
 	subs := tx.State.Subscriptions.Signals(r.Tenant, r.Name, r.After, chunk)
 	for _, s := range subs {
 		r.After = *s
@@ -73,9 +73,6 @@ func deliverSignal(tx *Tx, r *signalProgress) {
 		tx.Send(r.From, &DistributionAck{r.Distribution})
 	}
 }
-
-// chunkSizeFor returns how many steps with a payload of the given size may be scheduled at once.
-func chunkSizeFor(bytes int) int { return min(MaxChunk, 1+maxChunkBytes/(bytes+1)) }
 
 // signalMessage carries a signal to another partition.
 type signalMessage struct {

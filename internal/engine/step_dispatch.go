@@ -45,7 +45,7 @@ func discardStep(tx *Tx, s Step) {
 		}
 	}
 	if s.Op == opStartItems {
-		tx.State.Loops.DropItems(s.Key, MaxChunk)
+		tx.State.Loops.DropItems(s.Key, tx.engine.tuning.ScanChunk)
 		tx.Schedule(s.Root, Step{Op: opDropItems, Key: s.Key})
 	}
 }
@@ -75,7 +75,7 @@ func dispatchStep(tx *Tx, s Step) {
 		tx.Suspensions.releaseDeferred(s)
 		return
 	case opDropItems:
-		if tx.State.Loops.DropItems(s.Key, MaxChunk) {
+		if tx.State.Loops.DropItems(s.Key, tx.engine.tuning.ScanChunk) {
 			tx.Schedule(s.Root, s)
 		}
 		return

@@ -180,7 +180,7 @@ func (su *Suspensions) releaseChunk(s Step, isOrdered bool) bool {
 			su.tx.Schedule(s.Root, next)
 		}
 		phase, count, bytes = id.Phase, count+1, bytes+len(step)
-		return count < maxReleasedSteps && bytes < maxChunkBytes
+		return count < su.tx.engine.tuning.ReleasedSteps && bytes < maxChunkBytes
 	})
 	return count > 0
 }

@@ -150,7 +150,17 @@ func (lc *Lifecycle) dropJoins(scope *Node) {
 // terminateChildren terminates the children with keys above after: one chunk now and the rest in later steps.
 func (lc *Lifecycle) terminateChildren(scope *Node, after, except int64) {
 	if last := lc.terminateChunk(scope, after, math.MaxInt64, except); last != 0 {
-		lc.tx.Schedule(scope.Instance.Root, Step{Op: opTerminateChildren, Key: scope.Instance.Key, At: last})
+		lc.scheduleTermination(scope, Step{Op: opTerminateChildren, Key: scope.Instance.Key, At: last})
+	}
+}
+
+// scheduleTermination schedules a step that terminates content of n. The step is urgent, because nested scopes and
+// called processes would otherwise continue until it reaches them. In a terminating root, nothing continues anyway.
+func (lc *Lifecycle) scheduleTermination(n *Node, s Step) {
+	if root := n.Instance.Root; lc.tx.Instances.Get(root).Stage == state.Terminate {
+		lc.tx.Schedule(root, s)
+	} else {
+		lc.tx.Scheduler.scheduleUrgent(root, s)
 	}
 }
 
@@ -158,19 +168,20 @@ func (lc *Lifecycle) terminateChildren(scope *Node, after, except int64) {
 // key if more may follow, and otherwise 0.
 func (lc *Lifecycle) terminateChunk(scope *Node, after, newest, except int64) (last int64) {
 	lc.tx.Instances.Flush()
-	children := lc.tx.State.ChildrenAfter(scope.Instance.Key, after, MaxChunk)
+	chunk := lc.tx.engine.tuning.ScanChunk
+	children := lc.tx.State.ChildrenAfter(scope.Instance.Key, after, chunk)
 	for _, child := range children {
 		if child > newest {
 			return 0
 		}
 		if child != except {
-			lc.tx.Schedule(scope.Instance.Root, Step{Op: OpTerminate, Key: child, Loop: scope.terminationFlag()})
+			lc.scheduleTermination(scope, Step{Op: OpTerminate, Key: child, Loop: scope.terminationFlag()})
 		}
 	}
-	if len(children) < MaxChunk {
+	if len(children) < chunk {
 		return 0
 	}
-	return children[MaxChunk-1]
+	return children[chunk-1]
 }
 
 // terminationBound is the payload of opTerminateExisting: the highest key to terminate.
@@ -185,7 +196,7 @@ func (lc *Lifecycle) terminateExisting(scope *Node, s *Step) {
 	}
 	r := PayloadOf[terminationBound](s)
 	if last := lc.terminateChunk(scope, s.At, r.Newest, 0); last != 0 {
-		lc.tx.Schedule(scope.Instance.Root, Step{Op: opTerminateExisting, Key: scope.Instance.Key, At: last, Payload: r})
+		lc.scheduleTermination(scope, Step{Op: opTerminateExisting, Key: scope.Instance.Key, At: last, Payload: r})
 	}
 }
 

@@ -40,7 +40,8 @@ const (
 
 // NewCache returns an empty cache of about limit bytes.
 func NewCache(limit int) *Cache {
-	return &Cache{buffer: writeBuffer{byHash: map[uint64]int{}}, groups: map[groupID]group{}, limit: limit}
+	buffer := writeBuffer{limit: min(limit, maxBufferedBytes), byHash: map[uint64]int{}}
+	return &Cache{buffer: buffer, groups: map[groupID]group{}, limit: limit}
 }
 
 // Wrap starts the next transaction, which reads and writes kv. It panics if the previous transaction has buffered

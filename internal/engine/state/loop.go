@@ -6,9 +6,6 @@ import "github.com/tutti-io/tutti/internal/storage/codec"
 // rewritten for every inner instance.
 type Loops struct{ tx *Tx }
 
-// LoopChunk is the number of input items stored in one row.
-const LoopChunk = 256
-
 // loopItems is one row of input items, each as JSON.
 type loopItems struct{ Items [][]byte }
 
@@ -16,7 +13,7 @@ func (l *loopItems) Fields(c *codec.Codec) {
 	codec.Slice(c, &l.Items, func(c *codec.Codec, item *[]byte) { c.Bytes(item) })
 }
 
-// PutItems writes a chunk of items. from is the loop counter of the first: a multiple of LoopChunk, plus 1.
+// PutItems writes a chunk of items. from is the loop counter of the first: a multiple of the chunk size, plus 1.
 func (ls *Loops) PutItems(body int64, from int32, items [][]byte) {
 	ls.tx.put(appendKey(appendKey(ls.tx.prefix(tableLoopItem), body), int64(from)), &loopItems{items})
 }
@@ -31,8 +28,8 @@ func (ls *Loops) TakeItems(body int64, from int32) [][]byte {
 }
 
 // TakeItem returns the item with a loop counter, and removes its chunk if it is the last item in it.
-func (ls *Loops) TakeItem(body int64, number int32) []byte {
-	at := (number - 1) % LoopChunk
+func (ls *Loops) TakeItem(body int64, number int32, chunkSize int) []byte {
+	at := (number - 1) % int32(chunkSize)
 	key := appendKey(appendKey(ls.tx.prefix(tableLoopItem), body), int64(number-at))
 	var l loopItems
 	ls.tx.get(key, &l)

@@ -10,6 +10,7 @@ import (
 // order, because the store inserts sorted keys faster.
 type writeBuffer struct {
 	store  KV
+	limit  int             // in bytes
 	writes []bufferedWrite // one per key
 	byHash map[uint64]int  // hash of a key → index in writes
 	data   []byte          // backs the keys and values of writes
@@ -67,12 +68,12 @@ func (b *writeBuffer) Scan(lower, upper []byte, visit func(key, value []byte) bo
 
 func (b *writeBuffer) add(w bufferedWrite) {
 	size := len(w.key) + len(w.value)
-	if len(b.writes) == maxBufferedWrites || len(b.data)+size > maxBufferedBytes {
+	if len(b.writes) == maxBufferedWrites || len(b.data)+size > b.limit {
 		b.flush()
 	}
 	hash := maphash.Bytes(keyHashSeed, w.key)
 	switch i, ok := b.byHash[hash]; {
-	case size > maxBufferedBytes || ok && !bytes.Equal(b.writes[i].key, w.key): // too large, or a hash collision
+	case size > b.limit || ok && !bytes.Equal(b.writes[i].key, w.key): // too large, or a hash collision
 		w.applyTo(b.store)
 	case ok:
 		b.writes[i].value, b.writes[i].isDeletion = b.clone(w.value), w.isDeletion

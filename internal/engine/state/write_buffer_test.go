@@ -75,7 +75,7 @@ func TestWriteBuffer(t *testing.T) {
 		},
 	} {
 		store := &writeLog{KV: NewMemory()}
-		if test.run(&writeBuffer{store: store, byHash: map[uint64]int{}}); !slices.Equal(store.writes, test.want) {
+		if test.run(&writeBuffer{limit: maxBufferedBytes, store: store, byHash: map[uint64]int{}}); !slices.Equal(store.writes, test.want) {
 			t.Errorf("%s: the store received %q, want %q", name, store.writes, test.want)
 		}
 	}
@@ -83,7 +83,7 @@ func TestWriteBuffer(t *testing.T) {
 
 func TestWriteBufferIsBounded(t *testing.T) {
 	store := NewMemory()
-	w := &writeBuffer{store: store, byHash: map[uint64]int{}}
+	w := &writeBuffer{limit: maxBufferedBytes, store: store, byHash: map[uint64]int{}}
 	for i := range 1000 {
 		w.Set(fmt.Append(nil, i), nil)
 	}
