@@ -156,6 +156,15 @@ crash: postgres ## Kill a server ROUNDS times and cluster nodes KILLS times, inj
 simulation: ## Simulate random processes, commands and faults for SIMULATE
 	TUTTI_SIMULATE=$(SIMULATE) $(GO) test -count=1 -v -timeout 24h -run 'TestSimulation$$' ./internal/engine
 
+# The number of models and the seed of the first.
+SEEDS      ?= 100000
+FIRST_SEED ?= 1
+
+.PHONY: reference
+reference: ## Compare the engine with the reference interpreter on SEEDS random models, starting at FIRST_SEED
+	GOGC=400 $(GO) test -count=1 -v -timeout 24h -run 'TestReference$$' ./internal/engine \
+		-reference.first $(FIRST_SEED) -reference.models $(SEEDS)
+
 .PHONY: conformance
 conformance: ## Run the DMN TCK, if it is next to the checkout
 	$(GO) test -count=1 -v -run TestConformance ./dmn

@@ -79,7 +79,7 @@ type tuning struct {
 	MaxHops       int32               // defaults to maxHops
 	InlineLimit   int                 // for migrations; defaults to MaxInlineInstances
 	ScanChunk     int                 // instances or subscriptions that one step processes; defaults to MaxChunk
-	LoopChunk     int                 // defaults to loopChunk; it must not change while a multi-instance activity is active
+	LoopChunk     int                 // defaults to loopChunk; must not change while a loop is active
 	OutputMerges  int                 // defaults to maxOutputMerges
 	StepsPerRow   int                 // defaults to maxStepsPerRow
 	ReleasedSteps int                 // defaults to maxReleasedSteps

@@ -1,0 +1,102 @@
+package reference
+
+import (
+	"slices"
+
+	"github.com/tutti-io/tutti/bpmn"
+)
+
+// message is a published message.
+type message struct {
+	name, correlationKey, id string
+	variables                Variables
+	published, expires       int64
+	receivers                []*bpmn.Process // each process receives a message once
+}
+
+func (m *message) isAvailable(p *bpmn.Process, now int64) bool {
+	return now < m.expires && !slices.Contains(m.receivers, p)
+}
+
+func (m *message) matches(s subscription) bool {
+	return s.event.Message != nil && s.event.Message.Name == m.name && s.correlationKey == m.correlationKey
+}
+
+// publish passes a message to any one subscription of each process, and buffers it. It rejects a duplicate. Tutti: a
+// start event gets the message only if no instance of its process waits for it.
+func (w *world) publish(m message) bool {
+	if m.id != "" && slices.ContainsFunc(w.messages, func(old message) bool {
+		return old.name == m.name && old.correlationKey == m.correlationKey && old.id == m.id && w.now < old.expires
+	}) {
+		return false
+	}
+	for _, p := range w.processes {
+		var receivers []step
+		for _, i := range w.instances {
+			for _, s := range i.subscriptions {
+				if i.el.Process == p && m.matches(s) && !i.process().suspended {
+					receivers = append(receivers, step{action: trigger, at: i, el: s.event, result: m.variables})
+				}
+			}
+		}
+		if start, ok := w.startByMessage(p, &m); ok && len(receivers) == 0 {
+			receivers = append(receivers, start)
+		}
+		if len(receivers) > 0 {
+			m.receivers = append(m.receivers, p)
+			w.schedule(receivers[w.choose(len(receivers))])
+		}
+	}
+	w.messages = append(w.messages, m)
+	return true
+}
+
+// buffer buffers the message of a throw event, which needs a time to live. Tutti: zeebe:publishMessage is supported.
+func (w *world) buffer(m *bpmn.Message, variables Variables) {
+	w.messages = append(w.messages, message{name: m.Name, correlationKey: m.Publish.CorrelationKey.Source,
+		variables: variables, published: w.now, expires: w.after(m.Publish.TimeToLive.Source)})
+}
+
+// startByMessage returns the step that starts a process, unless its correlation key has started an active instance.
+func (w *world) startByMessage(p *bpmn.Process, m *message) (step, bool) {
+	n := slices.IndexFunc(p.MessageStarts, func(start *bpmn.Element) bool { return start.Message.Name == m.name })
+	if n < 0 || m.correlationKey != "" && (slices.ContainsFunc(w.instances, func(i *instance) bool {
+		return i.el == p.Root && i.startKey == m.correlationKey
+	}) || slices.ContainsFunc(w.steps, func(s step) bool { return s.el == p.Root && s.startKey == m.correlationKey })) {
+		return step{}, false
+	}
+	start := p.MessageStarts[n]
+	return step{action: enter, el: p.Root, start: start, result: m.variables, startKey: m.correlationKey}, true
+}
+
+// bufferedStartMoves returns the moves that start a process with a message that had to wait for an instance to end.
+func (w *world) bufferedStartMoves() (moves []func()) {
+	for _, p := range w.processes {
+		var keys []string
+		for n := range w.messages {
+			m := &w.messages[n]
+			if start, ok := w.startByMessage(p, m); ok && m.isAvailable(p, w.now) && !slices.Contains(keys, m.correlationKey) {
+				keys = append(keys, m.correlationKey)
+				moves = append(moves, func() {
+					m.receivers = append(slices.Clip(m.receivers), p)
+					w.schedule(start)
+				})
+			}
+		}
+	}
+	return moves
+}
+
+// firstBufferedMessage returns the delivery of the oldest buffered message that an instance waits for.
+func (w *world) firstBufferedMessage(i *instance) []delivery {
+	for n := range w.messages {
+		m := &w.messages[n]
+		if s := slices.IndexFunc(i.subscriptions, m.matches); s >= 0 && m.isAvailable(i.el.Process, w.now) {
+			return []delivery{{i, m.published, i.subscriptions[s].isResumed, func() {
+				m.receivers = append(slices.Clip(m.receivers), i.el.Process)
+				w.trigger(i, i.subscriptions[s].event, m.variables)
+			}}}
+		}
+	}
+	return nil
+}
