@@ -50,6 +50,7 @@ func TestAuditLogRecordsTheOutcomeOfTaskListeners(t *testing.T) {
 		{"PATCH", path, `{"changeset":{"priority":1}}`, deny, 409},
 		{"PATCH", path, `{"changeset":{"priority":2},"action":"demote"}`, allow, 204},
 		{"POST", path + "/assignment", `{"assignee":"ada"}`, s.withResult(`"corrections":{"assignee":"bo"}`), 204},
+		{"PUT", variables, `{"variables":{"size":1}}`, deny, 409},
 		{"PUT", variables, `{"variables":{"size":2}}`, allow, 204},
 		{"PUT", variables, `{"variables":{"size":3}}`, allow, 204},
 		{"POST", path + "/completion", `{}`, cancel, 404},
@@ -70,6 +71,7 @@ func TestAuditLogRecordsTheOutcomeOfTaskListeners(t *testing.T) {
 UPDATE USER_TASK <nil> INVALID_STATE FAIL
 UPDATE USER_TASK <nil> demote SUCCESS
 ASSIGN USER_TASK bo assign SUCCESS
+CREATE VARIABLE <nil> INVALID_STATE FAIL
 CREATE VARIABLE <nil> size SUCCESS
 UPDATE VARIABLE <nil> size SUCCESS
 COMPLETE USER_TASK <nil> NOT_FOUND FAIL`
