@@ -2603,7 +2603,8 @@ var opGetProcessDefinitionStatistics = operation{
 	failure:  func(f APIError) error { return &GetProcessDefinitionStatisticsError{f} },
 }
 
-// GetProcessDefinitionStatistics counts active, completed, canceled and failing instances at each element of a process.
+// GetProcessDefinitionStatistics counts the process instances in which each element is active, completed, canceled or
+// failing.
 //
 // On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //

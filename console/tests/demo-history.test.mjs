@@ -56,7 +56,7 @@ test('suspended instances and multi-instance bodies do not inflate the counts', 
   await see('50 active')
   await see('5 suspended')
   await s.open('/processes/order-fulfillment')
-  assert.equal(await s.page.locator('[data-container-id="pick-items"] .count.error').textContent(), '16')
+  assert.equal(await s.page.locator('[data-container-id="pick-items"] .count.error').textContent(), '8')
 })
 
 test('causes, job types and workloads can be sorted', async () => {

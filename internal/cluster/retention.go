@@ -43,12 +43,34 @@ func (h *housekeeper) applyRetention() {
 			h.deleteHistory(age)
 		}
 	}
+	if age := h.c.opts.Retention; age > 0 {
+		h.deleteStandaloneHistory(age)
+	}
 }
 
-// deleteHistory deletes the expired instances of the processes with the given retention, for at most five seconds.
+// deletionTimeout limits each deletion of one pass. The next pass continues it.
+const deletionTimeout = 5 * time.Second
+
+// deleteStandaloneHistory deletes the expired history that belongs to no process instance.
+func (h *housekeeper) deleteStandaloneHistory(age time.Duration) {
+	c := h.c
+	ctx, cancel := context.WithTimeout(c.background.Context(), deletionTimeout)
+	defer cancel()
+	before := c.opts.Now() - age.Milliseconds()
+	removed, err := c.store.DeleteExpiredStandalone(ctx, before)
+	if removed > 0 {
+		c.opts.Logger.Info("old history without a process instance was removed", "rows", removed,
+			"endedBefore", time.UnixMilli(before).UTC())
+	}
+	if err != nil && ctx.Err() == nil {
+		c.opts.Logger.Warn("cannot remove old history without a process instance", "error", err)
+	}
+}
+
+// deleteHistory deletes the expired instances of the processes with the given retention.
 func (h *housekeeper) deleteHistory(age time.Duration) {
 	c := h.c
-	ctx, cancel := context.WithTimeout(c.background.Context(), 5*time.Second)
+	ctx, cancel := context.WithTimeout(c.background.Context(), deletionTimeout)
 	defer cancel()
 	before := c.opts.Now() - age.Milliseconds()
 	var removed int

@@ -43,6 +43,9 @@ func TestRetentionDeletesAndLogsExpiredInstances(t *testing.T) {
 	if !strings.Contains(log.String(), "processInstances=2") {
 		t.Errorf("the log does not report two deletions: %s", &log)
 	}
+	if !strings.Contains(log.String(), "rows=1") {
+		t.Errorf("the log does not report the deletion of the deployment's audit entry: %s", &log)
+	}
 	if left := countWhenIdle(t, c, "ACTIVE"); left != 1 {
 		t.Errorf("%d instances are left, want the active one", left)
 	}

@@ -65,7 +65,7 @@ type Config struct {
 
 	ProcessRetention map[string]time.Duration // overrides HistoryRetention by process id
 
-	HistoryRetention  time.Duration // age at which finished instances are deleted; 0 keeps them
+	HistoryRetention  time.Duration // age at which history is deleted; 0 keeps it
 	MaxBodySize       int64         // bytes per JSON request body
 	MaxDeploymentSize int64         // total bytes per deployment
 	MaxDocumentsSize  int64         // total bytes per document upload

@@ -146,7 +146,7 @@ var runtimeSettings = []setting{
 			"camunda.data.secondary-storage.rdbms.history.default-history-ttl",
 			"zeebe.broker.exporters.camundaexporter.args.history.retention.minimum-age",
 		},
-		usage: `age at which finished instances are removed, such as 30d; "off" keeps them`,
+		usage: `age at which finished instances and other history are removed, such as 30d; "off" keeps them`,
 		set:   durationSetter(func(c *Config) *Duration { return (*Duration)(&c.HistoryRetention) }, true),
 	},
 	{

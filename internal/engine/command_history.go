@@ -7,6 +7,10 @@ import "github.com/tutti-io/tutti/internal/engine/record"
 type DeleteDecisionHistory struct {
 	Keys      []int64  // all of one partition
 	Decisions []string // ids of their decisions, for authorization
+
+	// For the audit log, when a single evaluation is deleted.
+	Evaluation int64
+	TenantID   string
 }
 
 // Execute implements Command.
@@ -21,6 +25,7 @@ func (c *DeleteDecisionHistory) Execute(tx *Tx, _ Call) (any, *Rejection) {
 type DeleteInstanceHistory struct {
 	Keys      []int64 // all of one partition
 	ProcessID string  // for authorization, when a single instance is deleted
+	TenantID  string  // of that instance, for the audit log
 }
 
 // Execute implements Command.

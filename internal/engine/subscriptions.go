@@ -254,6 +254,8 @@ func (ss *Subscriptions) Emit(n *Node, s *state.ProcessSub, st string) {
 		BusinessID:      s.BusinessID,
 		UpdatedAt:       ss.tx.now,
 		TenantID:        n.Model.Definition.TenantID,
+
+		IsCorrelatedAndOpen: st == "CORRELATED" && !s.Interrupting,
 	})
 }
 

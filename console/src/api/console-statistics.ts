@@ -45,7 +45,6 @@ interface Rows {
   'incident-groups': IncidentGroup
   'element-durations': ElementDuration
   'instances-by-process': { processDefinitionId: string; tenantId: string; instances: number }
-  'multi-instance-bodies': { elementId: string; active: number; incidents: number }
   'job-backlog': JobBacklog
 }
 

@@ -31,7 +31,6 @@ export interface Model {
   mappings: Record<string, Mapping[]> // by element ID
   forms: string[] // IDs of referenced forms
   decisions: string[]
-  hasMultiInstance: boolean
 }
 
 // descendants returns the XML elements below doc with a local name, in any namespace.
@@ -48,7 +47,6 @@ export function parseModel(xml: string, id?: string): Model {
     title: process?.getAttribute('name') ?? '',
     forms: [],
     decisions: [],
-    hasMultiInstance: descendants(doc, 'multiInstanceLoopCharacteristics').length > 0,
     noun: 'instance',
     names: {},
     types: {},

@@ -27,7 +27,7 @@ export function MoveDialog({ selection, model, noun, onClose, onDone }: MoveDial
   const activeCounts = activeCountsByElement(statistics.data)
   const countAt = (id: string) => activeCounts.get(id) ?? 0
   const badges: Badge[] = [...activeCounts].map(([elementId, count]) => ({ elementId, text: String(count) }))
-  // The statistics count element instances, and one process instance can have several at the same element.
+  // The statistics count a process instance twice if it has active instances of an element with and without incidents.
   const filter = intersect(selection.filter, { elementId: from, elementInstanceState: 'ACTIVE' })
   const matches = useApi(
     'searchProcessInstances',

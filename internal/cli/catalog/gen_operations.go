@@ -1004,7 +1004,7 @@ var operations = [...]Operation{
 		ID: "getStartProcessForm", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/form", Summary: "Get the start form of a process",
 	},
 	{
-		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances", Summary: "Count element instances of a definition",
+		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances", Summary: "Count instances by element of a definition",
 		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match."},
 		},

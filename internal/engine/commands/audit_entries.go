@@ -172,10 +172,14 @@ func entriesAfter(tx *engine.Tx, cmd engine.Command, response any, last int64) [
 		}
 		return e
 	case *engine.DeleteDecisionHistory:
-		return decisionEntries(c.Keys)
+		return []record.Audit{
+			{EntityKey: audit.FormatKey(c.Evaluation), EvaluationKey: c.Evaluation, TenantID: c.TenantID},
+		}
 	case *engine.DeleteInstanceHistory:
 		key := firstKey(c.Keys)
-		return []record.Audit{{EntityKey: audit.FormatKey(key), ProcessInstance: key, DefinitionID: c.ProcessID}}
+		return []record.Audit{
+			{EntityKey: audit.FormatKey(key), ProcessInstance: key, DefinitionID: c.ProcessID, TenantID: c.TenantID},
+		}
 	case *batchop.Create:
 		if key, ok := response.(int64); ok {
 			return batchOperationEntry(tx, key)
@@ -257,13 +261,6 @@ func visibleVariable(tx *engine.Tx, scope int64, name string) *state.Variable {
 		}
 	}
 	return nil
-}
-
-func decisionEntries(evaluations []int64) (all []record.Audit) {
-	for _, key := range evaluations {
-		all = append(all, record.Audit{EntityKey: audit.FormatKey(key), EvaluationKey: key})
-	}
-	return all
 }
 
 // deploymentEntries returns one entry per deployed definition or resource.

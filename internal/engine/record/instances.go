@@ -199,6 +199,8 @@ type MessageSubscription struct {
 	ToolName       string
 	ToolProperties []Header
 	ConnectorType  string
+
+	IsCorrelatedAndOpen bool // a non-interrupting event has received a message and waits for more
 }
 
 // Kind implements Record.
@@ -228,6 +230,7 @@ func (r *MessageSubscription) Fields(c *codec.Codec) {
 		c.String(&p.Value)
 	})
 	c.String(&r.ConnectorType)
+	c.Bool(&r.IsCorrelatedAndOpen)
 }
 
 // Correlation records that a message was correlated to a subscription.

@@ -3154,7 +3154,8 @@ type Handlers struct {
 	GetProcessDefinition func(ctx context.Context, in *GetProcessDefinitionInput) (*ProcessDefinitionResult, error)
 	// GetStartProcessForm returns the form of a process's start event, or nothing when it has none.
 	GetStartProcessForm func(ctx context.Context, in *GetStartProcessFormInput) (*FormResult, error)
-	// GetProcessDefinitionStatistics counts active, completed, canceled and failing instances at each element of a process.
+	// GetProcessDefinitionStatistics counts the process instances in which each element is active, completed, canceled or
+	// failing.
 	GetProcessDefinitionStatistics func(ctx context.Context, in *GetProcessDefinitionStatisticsInput) (*ProcessDefinitionElementStatisticsQueryResult, error)
 	// SearchProcessDefinitionVariableNames finds the distinct names of the variables of a process version's instances,
 	// sorted by name.
@@ -4631,7 +4632,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances", FullPath: "/v2/process-definitions/{processDefinitionKey}/statistics/element-instances",
-		Tag: "Process definition", Summary: "Count element instances of a definition", Since: "8.8",
+		Tag: "Process definition", Summary: "Count instances by element of a definition", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
 		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinitionStatistics != nil },

@@ -156,6 +156,10 @@ func TestAgentHistoryCommitsOnlyTheCompletingLease(t *testing.T) {
 		POST ` + a.path + `/history/search {} -> 200 "totalItems":2
 		POST ` + a.path + `/history/search {"filter":{"role":"ASSISTANT"}} \
 			-> 200 "durationMs":null,"inputTokens":10,"outputTokens":3
+		POST ` + a.path + `/history/search {"filter":{"role":"ASSISTANT"}} \
+			-> 200 "provider":null,"role":"ASSISTANT","systemPrompt":[],"toolCalls":[{"arguments":{"a":1},
+		POST ` + a.path + `/history/search {"filter":{"role":"ASSISTANT"}} \
+			-> 200 "limits":{"maxModelCalls":-1,"maxTokens":-1,"maxToolCalls":-1}
 		GET ` + a.path + ` -> 200 "model":"large","provider":"local","systemPrompt":[{
 		GET ` + a.path + ` -> 200 "tools":[]
 		GET ` + a.path + ` -> 200 "inputTokens":15,"modelCalls":2,"outputTokens":3,"reasoningTokenCount":0,"toolCalls":2`)

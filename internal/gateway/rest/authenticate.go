@@ -140,6 +140,9 @@ func (a *API) admit(operation string, r *http.Request) (identity.Principal, iden
 
 // mayAttempt reports whether access permits an operation on at least one resource.
 func mayAttempt(access *identity.Access, operation string, rule identity.Rule) bool {
+	if operation == "getAuditLog" && mayAttempt(access, "getProcessInstance", identity.RuleOf("getProcessInstance")) {
+		return true // see auditView
+	}
 	switch rule.Resource {
 	case contract.ResourceTypeBackup, contract.ResourceTypeExporter, contract.ResourceTypeSystem:
 		// These resources have no ids, so only a wildcard grant counts. A restore requires changing the mode.

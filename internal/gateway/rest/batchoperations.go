@@ -146,7 +146,9 @@ func (bh batchHandlers) deleteProcessInstance(ctx context.Context, in *contract.
 	if err != nil {
 		return err
 	}
-	_, err = execute[any](ctx, bh.api, &engine.DeleteInstanceHistory{Keys: []int64{r.Key}, ProcessID: r.Definition.ID})
+	_, err = execute[any](ctx, bh.api, &engine.DeleteInstanceHistory{
+		Keys: []int64{r.Key}, ProcessID: r.Definition.ID, TenantID: r.TenantID,
+	})
 	return err
 }
 
@@ -201,7 +203,7 @@ func toBatchOperationItem(r *record.BatchItem) contract.BatchOperationItemRespon
 		OperationType:          contract.BatchOperationType(r.Type),
 		BatchOperationKey:      strconv.FormatInt(r.Batch, 10),
 		ItemKey:                strconv.FormatInt(r.Item, 10),
-		ProcessInstanceKey:     contract.ProcessInstanceKey(r.ProcessInstance),
+		ProcessInstanceKey:     keyOrMinusOne[contract.ProcessInstanceKey](r.ProcessInstance).Value(),
 		RootProcessInstanceKey: contract.NonZero(contract.ProcessInstanceKey(r.RootInstance)),
 		State:                  contract.BatchOperationItemResponseState(r.State),
 		ProcessedDate:          optionalTime(r.ProcessedAt),

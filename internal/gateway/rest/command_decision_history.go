@@ -28,12 +28,13 @@ func (bh batchHandlers) deleteDecisionInstance(ctx context.Context, in *contract
 		Page:       search.Page{Limit: decisionDeletionPageSize},
 	}
 	for first := true; ; first = false {
-		cmd := &engine.DeleteDecisionHistory{}
+		cmd := &engine.DeleteDecisionHistory{Evaluation: key}
 		_, keys, err := runSearch(ctx, bh.api, q, bh.api.lookupView(ctx).DecisionInstances,
 			func(r *record.DecisionInstance) int64 {
 				if !slices.Contains(cmd.Decisions, r.DefinitionID) {
 					cmd.Decisions = append(cmd.Decisions, r.DefinitionID)
 				}
+				cmd.TenantID = r.TenantID
 				return r.Key
 			})
 		if err == nil && first && len(keys) == 0 {

@@ -91,9 +91,6 @@ func (a *API) computeStatistics(ctx context.Context, request consoleQuery) ([]by
 	case "/element-durations":
 		var q contract.ProcessInstanceSearchQuery
 		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.ElementDurations)
-	case "/multi-instance-bodies":
-		var q contract.ProcessInstanceSearchQuery
-		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.MultiInstanceBodies)
 	case "/instances-by-process":
 		var q contract.ProcessInstanceSearchQuery
 		return runAggregate(ctx, &q, contract.Decode(body, &q), statistics.InstancesByProcess)

@@ -22,7 +22,11 @@ func TestErrorMessageFilterMatchesAPhrase(t *testing.T) {
 		POST /process-instances/search {"filter":{"errorMessage":{"$neq":"card refused"}}} -> 200 "totalItems":1
 		POST /process-instances/search {"filter":{"errorMessage":"card*"}} -> 200 "totalItems":0
 		POST /process-instances/search {"filter":{"errorMessage":{"$like":"card*"}}} -> 200 "totalItems":1
-		POST /incidents/search {"filter":{"errorMessage":"card refused"}} -> 200 "totalItems":0`)
+		POST /process-instances/search {"filter":{"errorMessage":"Card REFUSED"}} -> 200 "totalItems":2
+		POST /incidents/search {"filter":{"errorMessage":"Card REFUSED"}} -> 200 "totalItems":2
+		POST /incidents/search {"filter":{"errorMessage":{"$notIn":["CARD refused","timed out"]}}} -> 200 "totalItems":1
+		POST /incidents/search {"filter":{"errorMessage":{"$like":"*card ref*it"}}} -> 200 "totalItems":1
+		POST /jobs/search {"filter":{"errorMessage":"card refused"}} -> 200 "totalItems":0`)
 	const filter = `{"filter":{"errorMessage":"card refused"}}`
 	s.runScript("POST /process-definitions/" + definition + "/statistics/element-instances " + filter +
 		` -> 200 "incidents":2`)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -62,7 +63,7 @@ func (qh queryHandlers) jobsByType(
 ) (*contract.JobTypeStatisticsQueryResult, error) {
 	f := in.Body.Filter
 	if f == nil {
-		return nil, invalidField("filter", "is required and must contain from and to")
+		f = &contract.JobTypeStatisticsFilter{To: toTime(cluster.MaxTime)}
 	}
 	found, _, err := qh.jobMetrics(ctx, f.From, f.To, search.JobMetricsQuery{
 		By:         search.ByType,
@@ -172,6 +173,7 @@ func (qh queryHandlers) usageMetrics(
 	if err != nil {
 		return nil, err
 	}
+	w.To = max(in.EndTime.UnixMilli()+1, 0) // endTime is inclusive
 	ctx, cancel, err := qh.api.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
@@ -220,7 +222,8 @@ func newWindow(field string, from, to time.Time) (search.Window, error) {
 		return search.Window{}, invalidField(field, fmt.Sprintf("must not be before %s, when the window begins, but is %s",
 			from.Format(time.RFC3339), to.Format(time.RFC3339)))
 	}
-	return search.Window{From: max(from.UnixMilli(), 0), To: max(to.UnixMilli(), 0)}, nil
+	roundUp := func(t time.Time) int64 { return max(t.Add(time.Millisecond-1).UnixMilli(), 0) }
+	return search.Window{From: roundUp(from), To: roundUp(to)}, nil
 }
 
 // conditionsOn returns the request's conditions on the given fields.

@@ -155,6 +155,9 @@ func TestUsageMetrics(t *testing.T) {
 		"5 1 2 1 map[<default>:map[assignees:2 decisionInstances:1 processInstances:5]]"; got != want {
 		t.Errorf("both days: %s, want %s", got, want)
 	}
+	if got, want := usage(48*time.Hour, 48*time.Hour, ""), "1 0 1 1 map[]"; got != want {
+		t.Errorf("the start and the end are inclusive: %s, want %s", got, want)
+	}
 	if got, want := usage(time.Hour, 2*time.Hour, ""), "0 0 0 0 map[]"; got != want {
 		t.Errorf("in between: %s, want %s", got, want)
 	}
@@ -192,6 +195,5 @@ func TestInvalidTimeWindowsAreRejected(t *testing.T) {
 		GET /jobs/statistics/global -> 400 from
 		GET /jobs/statistics/global?from=2031-03-03T12:00:00Z&to=2031-03-03T11:00:00Z -> 400 before
 		GET /system/usage-metrics?startTime=2031-03-03T12:00:00Z&endTime=2031-03-03T11:00:00Z -> 400 endTime
-		POST /jobs/statistics/by-types {} -> 400 filter
 		POST /jobs/statistics/time-series {"filter":{"from":"2031-03-03T12:00:00Z","to":"2031-03-03T13:00:00Z","jobType":"x","resolution":"PT5S"}} -> 400 resolution`)
 }

@@ -139,7 +139,7 @@ func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 					required = `"filter":{"errorHashCode":1},`
 				}
 			}
-			if id == "getJobTypeStatistics" { // the schema makes the filter optional, but the handler requires it
+			if id == "getJobTypeStatistics" { // the filter is optional, but its window is not
 				required = `"filter":{"from":"2030-01-01T00:00:00Z","to":"2030-01-02T00:00:00Z"},`
 			}
 			items := shape.property("sort").at("items")

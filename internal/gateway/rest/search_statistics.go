@@ -1,12 +1,10 @@
 package rest
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
@@ -56,7 +54,7 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 		ctx context.Context, in *contract.GetProcessDefinitionInstanceStatisticsInput,
 	) (*contract.ProcessDefinitionInstanceStatisticsQueryResult, error) {
 		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Statistics().ActiveByProcess,
-			definitionCountComparators,
+			definitionCountSortValues,
 			func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceStatisticsResult {
 				return contract.ProcessDefinitionInstanceStatisticsResult{
 					ProcessDefinitionID:                 c.Definition.ID,
@@ -74,7 +72,7 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 	h.GetProcessInstanceStatisticsByError = func(
 		ctx context.Context, in *contract.GetProcessInstanceStatisticsByErrorInput,
 	) (*contract.IncidentProcessInstanceStatisticsByErrorQueryResult, error) {
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Statistics().Errors, errorCountComparators,
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Statistics().Errors, errorCountSortValues,
 			func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByErrorResult {
 				return contract.IncidentProcessInstanceStatisticsByErrorResult{
 					ErrorHashCode:                 c.Hash,
@@ -90,7 +88,7 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 		read := func(ctx context.Context) ([]search.ErrorCount, error) {
 			return qh.api.view(ctx).Statistics().ErrorsByDefinition(ctx, in.Body.Filter.ErrorHashCode)
 		}
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, read, errorCountComparators,
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, read, errorCountSortValues,
 			func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByDefinitionResult {
 				return contract.IncidentProcessInstanceStatisticsByDefinitionResult{
 					ProcessDefinitionID:           c.Definition.ID,
@@ -115,7 +113,7 @@ func (qh queryHandlers) countByVersion(
 			return c.Definition.ID != requested.ProcessDefinitionID || c.TenantID != requested.TenantID.Or(c.TenantID)
 		}), err
 	}
-	page, items, err := pageCounts(ctx, qh.api, &in.Body, read, definitionCountComparators,
+	page, items, err := pageCounts(ctx, qh.api, &in.Body, read, definitionCountSortValues,
 		func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceVersionStatisticsResult {
 			return contract.ProcessDefinitionInstanceVersionStatisticsResult{
 				ProcessDefinitionID:                 c.Definition.ID,
@@ -181,42 +179,35 @@ func toElementCounts(counts []search.ElementCount) []contract.ProcessElementStat
 	return out
 }
 
-// comparators maps sort field names to comparison functions.
-type comparators[R any] map[string]func(x, y *R) int
+// sortValues maps the sort fields of a statistic to their values: string, int64 or nil.
+type sortValues[R any] map[string]func(*R) any
 
-var definitionCountComparators = comparators[search.DefinitionCount]{
-	"processDefinitionId": func(x, y *search.DefinitionCount) int {
-		return strings.Compare(x.Definition.ID, y.Definition.ID)
-	},
-	"processDefinitionKey": func(x, y *search.DefinitionCount) int {
-		return cmp.Compare(x.Definition.Key, y.Definition.Key)
-	},
-	"processDefinitionName": func(x, y *search.DefinitionCount) int {
-		return strings.Compare(x.Definition.Name, y.Definition.Name)
-	},
-	"processDefinitionVersion": func(x, y *search.DefinitionCount) int {
-		return cmp.Compare(x.Definition.Version, y.Definition.Version)
-	},
-	"activeInstancesWithIncidentCount": func(x, y *search.DefinitionCount) int {
-		return cmp.Compare(x.WithIncident, y.WithIncident)
-	},
-	"activeInstancesWithoutIncidentCount": func(x, y *search.DefinitionCount) int {
-		return cmp.Compare(x.WithoutIncident, y.WithoutIncident)
-	},
+var definitionCountSortValues = sortValues[search.DefinitionCount]{
+	"processDefinitionId":                 func(c *search.DefinitionCount) any { return c.Definition.ID },
+	"processDefinitionKey":                func(c *search.DefinitionCount) any { return c.Definition.Key },
+	"processDefinitionName":               func(c *search.DefinitionCount) any { return nilIfEmpty(c.Definition.Name) },
+	"processDefinitionVersion":            func(c *search.DefinitionCount) any { return int64(c.Definition.Version) },
+	"activeInstancesWithIncidentCount":    func(c *search.DefinitionCount) any { return c.WithIncident },
+	"activeInstancesWithoutIncidentCount": func(c *search.DefinitionCount) any { return c.WithoutIncident },
 }
 
-var errorCountComparators = comparators[search.ErrorCount]{
-	"errorMessage":                  func(x, y *search.ErrorCount) int { return strings.Compare(x.Message, y.Message) },
-	"activeInstancesWithErrorCount": func(x, y *search.ErrorCount) int { return cmp.Compare(x.Instances, y.Instances) },
-	"processDefinitionKey": func(x, y *search.ErrorCount) int {
-		return cmp.Compare(x.Definition.Key, y.Definition.Key)
-	},
-	"tenantId": func(x, y *search.ErrorCount) int { return strings.Compare(x.TenantID, y.TenantID) },
+var errorCountSortValues = sortValues[search.ErrorCount]{
+	"errorMessage":                  func(c *search.ErrorCount) any { return nilIfEmpty(c.Message) },
+	"activeInstancesWithErrorCount": func(c *search.ErrorCount) any { return c.Instances },
+	"processDefinitionKey":          func(c *search.ErrorCount) any { return c.Definition.Key },
+	"tenantId":                      func(c *search.ErrorCount) any { return c.TenantID },
+}
+
+func nilIfEmpty(text string) any {
+	if text == "" {
+		return nil
+	}
+	return text
 }
 
 // pageCounts reads all counts, sorts them in memory and returns the requested page.
 func pageCounts[R, T any](
-	ctx context.Context, a *API, r contract.SearchRequest, read func(context.Context) ([]R, error), by comparators[R],
+	ctx context.Context, a *API, r contract.SearchRequest, read func(context.Context) ([]R, error), by sortValues[R],
 	convert func(*R) T,
 ) (page contract.SearchQueryPageResponse, items []T, err error) {
 	ctx, cancel, err := a.awaitReadModel(ctx)
@@ -230,11 +221,7 @@ func pageCounts[R, T any](
 	}
 	slices.SortStableFunc(counts, func(x, y R) int {
 		for _, s := range r.Sorting() {
-			c := by[s.Field](&x, &y)
-			if s.Desc {
-				c = -c
-			}
-			if c != 0 {
+			if c := search.CompareSortValues(by[s.Field](&x), by[s.Field](&y), s.Desc); c != 0 {
 				return c
 			}
 		}

@@ -76,7 +76,8 @@ func (qh queryHandlers) writeVariables(
 	separator := ""
 	for i := range items {
 		if items[i].IsTruncated {
-			r, err := qh.api.view(ctx).Variable(ctx, int64(items[i].VariableKey))
+			// The search has authorized the item, possibly through a user task instead of its process instance.
+			r, err := qh.api.unrestricted.Variable(ctx, int64(items[i].VariableKey))
 			if errors.Is(err, search.ErrNotFound) {
 				continue // deleted since the search
 			}

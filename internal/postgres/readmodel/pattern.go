@@ -31,27 +31,11 @@ func patternToRegexp(pattern string, isPrefixOnly bool) string {
 			size = 2
 			b.WriteString(pattern[:size])
 		case ignoresCase && (unicode.IsLetter(r) || unicode.SimpleFold(r) != r):
-			b.WriteString("[" + caseVariants(r) + "]")
+			b.WriteString("[" + sqlite.CaseVariants(r) + "]")
 		default:
 			b.WriteString(regexp.QuoteMeta(escapeText(pattern[:size])))
 		}
 		pattern = pattern[size:]
 	}
 	return b.String() + "$"
-}
-
-// caseVariants returns the letters that equal r if case is ignored. With the collation "C", PostgreSQL itself knows
-// only the cases of ASCII letters.
-func caseVariants(r rune) string {
-	folded := sqlite.FoldCase(r)
-	if folded == 'i' {
-		return "iIıİ" // SimpleFold omits the Turkish letters
-	}
-	variants := string(folded)
-	for v := unicode.SimpleFold(folded); v != folded; v = unicode.SimpleFold(v) {
-		if sqlite.FoldCase(v) == folded {
-			variants += string(v)
-		}
-	}
-	return variants
 }

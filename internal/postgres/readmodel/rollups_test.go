@@ -3,12 +3,15 @@
 package readmodel_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/postgres/readmodel"
 	"github.com/tutti-io/tutti/internal/postgres/readmodel/readmodeltest"
 	"github.com/tutti-io/tutti/internal/readmodel/analytics"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
@@ -29,5 +32,15 @@ func TestEachNodeUpdatesTheRollupsOfItsPartitions(t *testing.T) {
 		if stale != wantStale || report.Completed.Count != 2 {
 			t.Errorf("node %d: %s stale rollups, %d completed instances", i, stale, report.Completed.Count)
 		}
+	}
+}
+
+func TestUpgradeLabelsTheFormerProcessesOfInstances(t *testing.T) {
+	url := readmodeltest.URL(t)
+	connect(t, url, 1).write(1, 1, append(instance(instanceKey(1, 1), definition(1), "ACTIVE"),
+		&record.Job{Key: instanceKey(1, 2), ProcessInstance: instanceKey(1, 1), DefinitionID: "former"})...)
+	queryText(t, url, "ALTER TABLE tutti.block ADD COLUMN migrated bigint DEFAULT 1;"+strings.Join(readmodel.Schema(), ";"))
+	if n := queryText(t, url, fmt.Sprint("SELECT count(*) FROM tutti.label WHERE kind = ", projection.LabelFormerProcess)); n != "1" {
+		t.Errorf("%s labels, want 1", n)
 	}
 }

@@ -24,8 +24,14 @@ func Schema() []string {
 		}
 	}
 	return slices.Concat(statements, cursorSchema, dictionarySchema, []string{createValueView(), createObjectEntries},
-		reportingSchema(), []string{createJobTypeStatistics, projection.MarkMissingRollups("tutti.")})
+		reportingSchema(), []string{createJobTypeStatistics, projection.MarkMissingRollups("tutti."),
+			labelEarlierMigrations})
 }
+
+// labelEarlierMigrations upgrades a database of schema version 3, which marked the blocks with migrated instances.
+var labelEarlierMigrations = onlyIf("NOT ("+lacksColumns("block", []string{"migrated"})+")",
+	projection.LabelFormerProcesses("tutti.",
+		fmt.Sprintf("p.key >> %d IN (SELECT id FROM tutti.block WHERE migrated = 1)", projection.BlockBits)))
 
 // createSchema is CREATE SCHEMA IF NOT EXISTS, but needs no privilege on the database if the schema exists.
 func createSchema(name string) string {

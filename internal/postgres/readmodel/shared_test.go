@@ -145,7 +145,7 @@ func TestRetentionCoversOnlyAcquiredPartitions(t *testing.T) {
 	}
 	leaders.Wait()
 	a.expectInstances("COMPLETED", 0)
-	for _, table := range []string{"process_definition", "pending_deletion", "block", "block_element", "label"} {
+	for _, table := range []string{"process_definition", "pending_deletion", "block", "label"} {
 		if rows := queryText(t, url, "TABLE tutti."+table); rows != "" {
 			t.Errorf("%s still contains %s", table, rows)
 		}

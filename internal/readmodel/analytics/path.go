@@ -125,3 +125,48 @@ func (r *Rollup) hasPath(matches func(*Path) bool) (func(*Instance) bool, error)
 	}
 	return func(i *Instance) bool { return isMatch[i.path] }, nil
 }
+
+// CountOutcomes counts the matching instances in which an element completed, and those in which it was terminated. It
+// can call add several times for one element.
+func (r *Rollup) CountOutcomes(
+	matches func(*Instance) bool, add func(elementID string, completed, terminated int64),
+) error {
+	paths, counts := make([]Path, len(r.paths)), make([][][2]int64, len(r.paths))
+	for n, encoded := range r.paths {
+		if err := codec.Decode(encoded, &paths[n]); err != nil {
+			return err
+		}
+		counts[n] = make([][2]int64, len(paths[n].steps))
+	}
+	err := r.each(func(i *Instance) error {
+		if !matches(i) {
+			return nil
+		}
+		durations := i.durations
+		for n, s := range paths[i.path].steps {
+			if uint64(s.executions) > uint64(len(durations)) {
+				return errCorrupt
+			}
+			var completed, terminated int64
+			for _, duration := range durations[:s.executions] {
+				if duration >= 0 {
+					completed = 1
+				} else {
+					terminated = 1
+				}
+			}
+			counts[i.path][n][0] += completed
+			counts[i.path][n][1] += terminated
+			durations = durations[s.executions:]
+		}
+		return nil
+	})
+	for p, path := range paths {
+		for n, c := range counts[p] {
+			if c != [2]int64{} {
+				add(path.steps[n].elementID, c[0], c[1])
+			}
+		}
+	}
+	return err
+}

@@ -283,24 +283,16 @@ func (w *writer) countStoredRows(ctx context.Context, t *table, where string, ke
 		query += ", ifnull(" + c.column + ",0)"
 		group += ", " + c.column
 	}
-	var state, incident, rows, block int64
+	var state, incident, rows int64
 	numbers := make([]int64, len(by))
 	into := []any{&state, &incident, &rows}
 	for i := range numbers {
 		into = append(into, &numbers[i])
 	}
-	byBlock := t == ElementInstances.table && where != "" // callers that count all rows rebuild the blocks
-	if byBlock {
-		column := fmt.Sprintf(", ifnull(process_instance,0) >> %d", BlockBits)
-		query, group, into = query+column, group+column, append(into, &block)
-	}
 	return w.queryIn(ctx, query+" FROM "+t.Table+where, keys, group, func(scan func(...any) error) error {
 		err := scan(into...)
 		for i, c := range by {
 			w.counters.add(c.by, numbers[i], state, incident, n*rows)
-		}
-		if byBlock {
-			w.blocks.add(blockElement{block, numbers[0]}, state, incident, n*rows)
 		}
 		return err
 	})

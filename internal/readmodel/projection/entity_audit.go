@@ -2,6 +2,10 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
+// isStandaloneAudit selects the entries that are not deleted with a process instance. The entry for the deletion of an
+// instance has its key, but no definition.
+const isStandaloneAudit = "process_instance IS NULL OR definition_key IS NULL"
+
 // Audits is the table of audit log entries.
 var Audits = defineTable(record.KindAudit, "audit", func(r *record.Audit, c *columns) {
 	c.Key("key", "auditLogKey", &r.Key)
@@ -38,6 +42,7 @@ var Audits = defineTable(record.KindAudit, "audit", func(r *record.Audit, c *col
 	c.String("agent_element", "agentElementId", &r.AgentElementID)
 },
 	fullIndex("instance", "process_instance", 500_000, 5),
+	partialIndex(isStandaloneAudit, "standalone", "at", 10_000, 2),
 	partialIndex("channel IS NOT NULL", "channel", "channel", 10_000, 10_000),
 	partialIndex("tool IS NOT NULL", "tool", "tool", 10_000, 500),
 	partialIndex("user_task IS NOT NULL", "user_task", "user_task", 500_000, 5),

@@ -31,6 +31,7 @@ var DecisionInstances = defineTable(record.KindDecisionInstance, "decision_insta
 		c.Extra((*decisionExtra)(r))
 	},
 	partialIndex("process_instance IS NOT NULL", "instance", "process_instance", 100_000, 2),
+	partialIndex("process_instance IS NULL", "standalone", "evaluated_at", 100_000, 2),
 	partialIndex("business_id IS NOT NULL", "business", "business_id", 100_000, 2),
 	fullIndex("definition", "definition", 100_000, 5_000),
 	fullIndex("evaluation", "evaluation", 100_000, 2),

@@ -23,12 +23,14 @@ var MessageSubscriptions = defineTable(record.KindMessageSubscription, "message_
 		c.BeginMutable()
 		c.Interned("state", "messageSubscriptionState", &r.State)
 		c.Time("updated_at", "lastUpdatedDate", &r.UpdatedAt)
+		c.Bool("correlated_open", "", &r.IsCorrelatedAndOpen)
 	},
 	fullIndex("instance", "process_instance", 100_000, 2),
 	partialIndex("business_id IS NOT NULL", "business", "business_id", 100_000, 2),
 	partialIndex("tool IS NOT NULL", "tool", "tool", 200, 5),
 	partialIndex("connector IS NOT NULL", "connector", "connector", 10_000, 2_000),
 	partialIndex("state = CREATED", "open", "message_name", 10_000, 200),
+	partialIndex("correlated_open = 1", "correlated_open", "correlated_open", 1_000, 1_000),
 )
 
 // subscriptionExtra encodes the fields of a message subscription that are not searchable.

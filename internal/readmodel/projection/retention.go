@@ -28,11 +28,11 @@ var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs
 // instances and dependent rows. It uses small transactions and then shrinks the file. It returns the number of deleted
 // process instances. A shared store deletes only those of its acquired partitions.
 func (s *Store) DeleteExpired(ctx context.Context, before int64) (removed int, err error) {
-	return s.deleteRoots(ctx, endedBefore(before))
+	return deleteRoots(ctx, s, endedBefore(before))
 }
 
-func endedBefore(at int64) rootSelection {
-	return rootSelection{"ended_at < ?", []any{at}, " ORDER BY ended_at NULLS FIRST"}
+func endedBefore(at int64) selection {
+	return selection{"ended_at < ?", []any{at}, " ORDER BY ended_at NULLS FIRST"}
 }
 
 // DeleteExpiredOf is DeleteExpired for the root instances of the processes that match.
@@ -47,28 +47,39 @@ func (s *Store) DeleteExpiredOf(
 		return 0, nil
 	}
 	// The index by process and start skips the history that other processes keep. "+ 0" rules out the index by end.
-	return s.deleteRoots(ctx, rootSelection{
+	return deleteRoots(ctx, s, selection{
 		condition: "process" + sqlite.InList + " AND started_at < ? AND ended_at + 0 < ?",
 		args:      []any{sqlite.EncodeList(processes), before, before},
 	})
 }
 
-// rootSelection is the SQL that selects expired process instances.
-type rootSelection struct {
+// selection is the SQL that selects expired rows.
+type selection struct {
 	condition string
 	args      []any
 	order     string
 }
 
-func (s *Store) deleteRoots(ctx context.Context, expired rootSelection) (removed int, err error) {
+func deleteRoots(ctx context.Context, s *Store, expired selection) (removed int, err error) {
+	// A called instance whose root was deleted on request expires by itself.
+	expired.condition += " AND (root IS NULL OR NOT EXISTS (SELECT 1 FROM process_instance r WHERE r.key = t.root))"
+	return deleteInSteps(ctx, s, func(ctx context.Context, w *writer, acquired []int64) (int, error) {
+		return w.deleteExpired(ctx, expired, acquired)
+	})
+}
+
+// deleteInSteps runs step in a transaction of its own until it deletes nothing, and then shrinks the file.
+func deleteInSteps(
+	ctx context.Context, s *Store, step func(ctx context.Context, w *writer, acquired []int64) (int, error),
+) (removed int, err error) {
 	for {
 		n := 0
 		err := s.maintain(ctx, func(ctx context.Context, w *writer, acquired []int64) (err error) {
-			n, err = w.deleteExpired(ctx, expired, acquired)
+			n, err = step(ctx, w, acquired)
 			return err
 		})
 		if err != nil {
-			return removed, fmt.Errorf("delete expired process instances: %w", err)
+			return removed, fmt.Errorf("delete expired history: %w", err)
 		}
 		removed += n
 		if n == 0 {
@@ -103,14 +114,21 @@ func (s *Store) shrink(ctx context.Context) error {
 	}
 }
 
-// deleteExpired performs one step of DeleteExpired.
-func (w *writer) deleteExpired(ctx context.Context, expired rootSelection, acquired []int64) (removed int, err error) {
-	query, args := "SELECT key FROM process_instance WHERE root IS NULL AND "+expired.condition, expired.args
+// selectExpired returns up to limit keys of expired rows, in a shared store only those of the acquired partitions.
+func (w *writer) selectExpired(
+	ctx context.Context, t *table, expired selection, acquired []int64, limit int,
+) ([]int64, error) {
+	query, args := "SELECT key FROM "+t.Table+" t WHERE "+expired.condition, expired.args
 	if w.isShared {
 		query += fmt.Sprintf(" AND key >> %d%s", keyBits, sqlite.InList)
 		args = append(args, sqlite.EncodeList(acquired))
 	}
-	roots, err := w.selectKeys(ctx, query+expired.order+" LIMIT ?", append(args, instancesPerStep)...)
+	return w.selectKeys(ctx, query+expired.order+" LIMIT ?", append(args, limit)...)
+}
+
+// deleteExpired performs one step of DeleteExpired.
+func (w *writer) deleteExpired(ctx context.Context, expired selection, acquired []int64) (removed int, err error) {
+	roots, err := w.selectExpired(ctx, ProcessInstances.table, expired, acquired, instancesPerStep)
 	if err != nil || len(roots) == 0 {
 		return 0, err
 	}
@@ -121,11 +139,16 @@ func (w *writer) deleteExpired(ctx context.Context, expired rootSelection, acqui
 	if err := w.removeInstances(ctx, ProcessInstances.table, instances); err != nil {
 		return 0, err
 	}
+	return len(instances), w.removeUnusedDefinitions(ctx)
+}
+
+// removeUnusedDefinitions carries out the pending deletions of definitions whose last instance has expired.
+func (w *writer) removeUnusedDefinitions(ctx context.Context) error {
 	unused, err := w.findUnusedDefinitions(ctx)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	return len(instances), w.removeDefinitions(ctx, unused)
+	return w.removeDefinitions(ctx, unused)
 }
 
 // instancesOfStep returns as many of the leading roots as elementsPerStep permits, with their child instances.

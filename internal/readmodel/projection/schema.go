@@ -13,10 +13,13 @@ import (
 
 // Format is the current schema version. Version 0 is an empty database. New columns and indexes are added
 // automatically, so raise it only for other changes, or to make older programs refuse the file.
-const Format = 9
+const Format = 10
 
 // rollupFormat is the schema version that last changed the encoding of analytics rollups.
 const rollupFormat = 9
+
+// formerProcessFormat is the schema version that added LabelFormerProcess and dropped the table block_element.
+const formerProcessFormat = 10
 
 // oldestFormat is the oldest schema version that can be upgraded. Earlier versions were only written together with
 // journal formats that are no longer supported.
@@ -67,6 +70,7 @@ const (
 	LabelCandidateGroup = 3
 	LabelCandidateUser  = 4
 	LabelAgentElement   = 5
+	LabelFormerProcess  = 6
 )
 
 // labelTable holds the elements of multi-valued fields.
@@ -168,6 +172,9 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	}
 	if s.Columns["block"] == nil {
 		statements = append(statements, rebuildBlocks)
+	}
+	if version > 0 && version < formerProcessFormat {
+		statements = append(statements, LabelFormerProcesses("", "TRUE"), "DROP TABLE IF EXISTS block_element")
 	}
 	if version < rollupFormat || s.Columns[rollupTable.Name] == nil {
 		statements = append(statements, resetRollups)

@@ -70,8 +70,8 @@ func texts(names ...string) (columns []ColumnSchema) {
 // auxiliaryTables lists the tables that hold neither entities nor the dictionary. A table that is added here is
 // created, purged, imported and exported in both databases.
 var auxiliaryTables = []*TableSchema{
-	labelTable, blockTable, blockElementTable, variableNameTable, pendingDeletionTable, jobMetricTable, usageMetricTable,
-	rollupTable, staleRollupTable,
+	labelTable, blockTable, variableNameTable, pendingDeletionTable, jobMetricTable, usageMetricTable, rollupTable,
+	staleRollupTable,
 }
 
 // Tables returns the tables that a Backend stores.

@@ -24,7 +24,6 @@ type writer struct {
 	cursors      Positions // the positions that this writer has committed, for which its caches are valid
 	interner     interner
 	counters     counters
-	blocks       blockCounts
 	changeFeed   changeFeed
 	highestKey   map[tablePartition]int64        // the highest key written, by table and partition
 	active       map[record.Kind]map[int64]int64 // recently written active rows: key → has_incident
@@ -47,7 +46,6 @@ func newWriter(db Conn, isShared bool) *writer {
 		beforeCommit: func() {},
 		cursors:      Positions{},
 		interner:     interner{db: db},
-		blocks:       blockCounts{},
 		highestKey:   map[tablePartition]int64{},
 		active:       map[record.Kind]map[int64]int64{},
 		storedNames:  map[variableName]bool{},
@@ -86,7 +84,6 @@ func (w *writer) transaction(ctx context.Context, move CursorMove, do func(conte
 	if err == nil {
 		err = w.commit(ctx)
 	}
-	clear(w.blocks)
 	w.counters.endTransaction(err == nil)
 	if err == nil {
 		w.trimActiveCache(false)
@@ -111,9 +108,6 @@ func (w *writer) commit(ctx context.Context) error {
 	}
 	if w.interner.err != nil {
 		return w.interner.err
-	}
-	if err := w.saveBlockCounts(ctx); err != nil {
-		return err
 	}
 	if err := w.counters.save(ctx, w); err != nil {
 		return err
@@ -158,6 +152,9 @@ func (w *writer) write(ctx context.Context) error {
 		}
 	}
 	if err := w.extendBlocks(ctx, &w.changes.byKind[record.KindProcessInstance]); err != nil {
+		return err
+	}
+	if err := w.labelFormerProcesses(ctx); err != nil {
 		return err
 	}
 	if err := w.markFinishedInstances(ctx); err != nil {
@@ -245,13 +242,6 @@ func (w *writer) countUpsert(ctx context.Context, t *table, key int64, row []any
 		w.counters.add(by.by, number, state, incident, 1)
 		if active {
 			w.counters.add(by.by, number, TextActive, failed, -1)
-		}
-	}
-	if t == ElementInstances.table {
-		at := blockElement{int64OrZero(row[t.indexOf.instance]) >> BlockBits, int64OrZero(row[t.indexOf.counted[0]])}
-		w.blocks.add(at, state, incident, 1)
-		if active {
-			w.blocks.add(at, TextActive, failed, -1)
 		}
 	}
 	if state == TextActive {

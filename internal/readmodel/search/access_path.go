@@ -18,6 +18,14 @@ const (
 	instanceLookup                   // find the process instances first, then their rows
 )
 
+// choose returns the estimate for a choice between two equivalent plans, unless the reader has a PlanOverride.
+func (q *planContext) choose(choice string, estimate bool) bool {
+	if q.override == nil {
+		return estimate
+	}
+	return q.override(choice, estimate)
+}
+
 // prefersScan reports whether an ordered scan is expected to read no more rows than an index lookup.
 func (q *planContext) prefersScan(matching, all int64) bool { return q.rows*all <= matching*matching }
 
@@ -31,18 +39,19 @@ func (e *entity[T]) chooseAccessPath(b *builder, processes []int64, conditions [
 		matching, all = c.Sum(projection.ByProcess, processes), c.Of(projection.ByProcess, 0)
 	})
 	m, n := countInState(matching, conditions), countInState(all, conditions)
-	switch {
-	case e.hasOwnerIndex:
-		if b.order == anyOrder || len(processes) == 1 && b.order == "startDate" ||
-			!slices.Contains(e.indexedOrders, b.order) || !b.prefersScan(m, n) {
-			return indexLookup
+	isOrdered := b.order != anyOrder && slices.Contains(e.indexedOrders, b.order)
+	if e.hasOwnerIndex {
+		isInIndexOrder := len(processes) == 1 && b.order == "startDate"
+		if b.choose("scan instances in order", isOrdered && !isInIndexOrder && b.prefersScan(m, n)) {
+			return orderedScan
 		}
-		return orderedScan
-	case !e.hasInstanceIndex || matching.All() > maxInstanceLookups ||
-		b.order != anyOrder && slices.Contains(e.indexedOrders, b.order) && b.prefersScan(matching.All(), all.All()):
-		return residualFilter
+		return indexLookup
 	}
-	return instanceLookup
+	prefersScan := matching.All() > maxInstanceLookups || isOrdered && b.prefersScan(matching.All(), all.All())
+	if b.choose("find rows through instances", !prefersScan) {
+		return instanceLookup
+	}
+	return residualFilter
 }
 
 // maxInstanceLookups is the largest number of process instances for which related rows are looked up individually.
@@ -108,6 +117,7 @@ type planContext struct {
 
 	isShared      bool // the database is shared with other nodes
 	checksEachRow bool // another index selects the rows, so filters on variables must not use the value index
+	override      PlanOverride
 }
 
 // anyOrder is the value of planContext.order if the order of the rows is irrelevant.

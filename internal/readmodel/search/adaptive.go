@@ -62,14 +62,24 @@ func (e *entity[T]) adaptive(s *snapshot, q Query, p *plan) *adaptiveSearch[T] {
 	if e.indexedFilters == nil || p.isNarrow {
 		return nil
 	}
-	if filters := e.indexedFilters(q.Conditions); len(filters) > 0 {
+	if filters := e.indexedFilters(q.Conditions); len(filters) > 0 && p.pc.choose("search adaptively", true) {
 		return &adaptiveSearch[T]{s, e, q, p, filters}
 	}
 	return nil
 }
 
+// sampleSize returns limit, the number of rows up to which a set counts as small. A PlanOverride can reduce it, so that
+// the plans for large sets run on small ones.
+func (a *adaptiveSearch[T]) sampleSize(limit int64) int64 {
+	if a.plan.pc.choose("treat sets as large", false) {
+		return limit / MaxTotal / 4
+	}
+	return limit
+}
+
 // rareFilter returns a filter that has at most limit index entries, or nil if there is none.
 func (a *adaptiveSearch[T]) rareFilter(limit int64) (*indexedFilter, error) {
+	limit = a.sampleSize(limit)
 	for i, f := range a.filters {
 		if isRare, err := a.hasAtMost(concat("SELECT 1 FROM "+f.index+" WHERE ", f.seek), limit); err != nil || isRare {
 			return &a.filters[i], err
@@ -245,7 +255,7 @@ func (a *adaptiveSearch[T]) total() (int64, error) {
 		if rare != nil {
 			return a.countByLookup(rare)
 		}
-		areFew, err := a.hasAtMost(candidates.selectAll(), limit)
+		areFew, err := a.hasAtMost(candidates.selectAll(), a.sampleSize(limit))
 		if err != nil {
 			return 0, err
 		}
@@ -260,7 +270,7 @@ func (a *adaptiveSearch[T]) total() (int64, error) {
 		if err != nil {
 			return 0, err
 		}
-		if n > sample/4 {
+		if pc.choose("count by lookup", n > sample/4) {
 			return a.countByLookup(first)
 		}
 	}

@@ -11,7 +11,8 @@ import (
 // Batch operations have no process or tenant, so one permission covers all. visibleItems further restricts their items.
 var (
 	batchOperations = newEntity("batch operations", projection.BatchOperations, allOrNone(ReadBatch))
-	batchItems      = newEntity("items of batch operations", projection.BatchItems, allOrNone(ReadBatch))
+	batchItems      = newEntity("items of batch operations", projection.BatchItems, allOrNone(ReadBatch),
+		minusOneIfMissing(nullableField("processInstanceKey", kindKey, "t.process_instance")))
 )
 
 // BatchOperations searches batch operations. Their counts include only the items that the caller may read.

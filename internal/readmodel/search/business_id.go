@@ -23,7 +23,8 @@ func restrictByBusinessID(ctx context.Context, v *View, q Query) (restrict *stat
 	if at < 0 || isNarrow(q.Conditions) {
 		return nil, nil
 	}
-	if _, err := processInstances.plan(v.newPlanContext(), q, nil); err != nil { // validates the pattern
+	p, err := processInstances.plan(v.newPlanContext(), q, nil) // validates the pattern
+	if err != nil || !p.pc.choose("scan business IDs first", true) {
 		return nil, err
 	}
 	err = v.withoutTransaction(ctx, projection.Scan, "searching business IDs", func(s *snapshot) error {

@@ -53,7 +53,6 @@ func TestConsoleQueries(t *testing.T) {
 	expect(t, []JobBacklog{{Type: "work", NoRetries: 1, OldestAt: 100}})(statistics.JobBacklogs(ctx, Query{}))
 	expect(t, []JobError{{"", "m", 1}})(statistics.JobErrors(ctx, Window{0, day}, "work", nil))
 	expect(t, []ProcessCount{{"p", "", 1}})(statistics.InstancesByProcess(ctx, Query{}))
-	expect(t, []BodyCount{{"e", 1, 0}})(statistics.MultiInstanceBodies(ctx, Query{}))
 	expect(t, []Workload{{"", 1, 1, 0, 100}})(tasks.WorkloadByAssignee(ctx, Query{}, day))
 	expect(t, []Workload{{"g", 1, 1, 1, 100}})(tasks.WorkloadByGroup(ctx, Query{}, day+1))
 	expect(t, []string{"a", "b"})(v.SequenceFlows(ctx, &record.ProcessInstance{Key: 10}))

@@ -85,7 +85,8 @@ func (e *entity[T]) leadingKeysByDefinition(s *snapshot, q Query, p *plan) (keys
 			part = p.withinGroup(groups[0].value)
 		}
 		var src source
-		if src, err = e.instancesOf(s, part, definitions, rest, 4*matching >= all); err == nil {
+		manyMatch := p.pc.choose("use the index by definition", 4*matching >= all)
+		if src, err = e.instancesOf(s, part, definitions, rest, manyMatch); err == nil {
 			found, err = s.keys(part.selectKeys(src, missing))
 		}
 		keys, groups = append(keys, found...), groups[n:]

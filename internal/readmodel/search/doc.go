@@ -30,7 +30,8 @@
 // position. testdata/statements.txt shows the SQL of more searches.
 //
 // Three kinds of search have their own plans: filters on variables and workers (adaptive.go), sorting by a property of
-// the process definition (definition_order.go), and element statistics over a period (period.go).
+// the process definition (definition_order.go), and the element statistics of a definition (element_statistics.go).
+// Each choice between plans goes through planContext.choose, so that a test can run all of them.
 //
 // # Semantics
 //

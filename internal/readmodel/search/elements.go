@@ -53,7 +53,7 @@ func writeElementFilter(b *builder, owners *ownerFilter, conditions []Condition)
 	if !ok {
 		return conditions, false
 	}
-	if b.prefersElementScan(numbers, conditions) {
+	if b.choose("scan element instances in order", b.prefersElementScan(numbers, conditions)) {
 		b.WriteString(sqlite.NoIndex)
 	}
 	b.WriteString("t.element")
@@ -94,30 +94,34 @@ func writeHasElementInstance(b *builder, conditions, all []Condition) error {
 		internedField("elementInstanceState", "x.state"),
 		requiredField("hasElementInstanceIncident", kindBool, "x.has_incident").withLiteralTrue(),
 	)
-	var numbers []int64
-	hasElementIDs, isCorrelated := false, false
-	for _, c := range conditions {
-		if matching, ok := b.owners.elements(b.dict, c); ok && !hasElementIDs {
-			numbers, hasElementIDs = matching, true
-			fields["elementId"] = &field{where: func(b *builder, c Condition) error {
-				if _, ok := b.owners.elements(b.dict, c); !ok {
-					return elementIDField.writeCondition(b, c)
-				}
-				if isCorrelated && len(numbers) > 1 {
-					b.WriteString(sqlite.NoIndex) // avoid one index lookup per element and instance
-				}
-				b.WriteString("x.element")
-				b.writeIn(numbers)
-				return nil
-			}}
-		}
+	owners := b.owners
+	if !slices.ContainsFunc(conditions, selectsActiveElements) {
+		owners = &ownerFilter{} // an element that ended before a migration belongs to the former definition
 	}
-	if isCorrelated = b.prefersCheckPerInstance(numbers, hasElementIDs, conditions, all); isCorrelated {
+	var numbers []int64
+	at := slices.IndexFunc(conditions, func(c Condition) (ok bool) {
+		numbers, ok = owners.elements(b.dict, c)
+		return ok
+	})
+	isCorrelated := b.choose("check elements per instance", b.prefersCheckPerInstance(numbers, at >= 0, conditions, all))
+	if isCorrelated {
 		b.WriteString("EXISTS (SELECT 1 FROM element_instance x WHERE x.process_instance = t.key")
 	} else {
 		b.WriteString("t.key IN (SELECT x.process_instance FROM element_instance x WHERE TRUE")
 	}
+	if at >= 0 {
+		column := "x.element"
+		if isCorrelated && len(numbers) > 1 {
+			column = sqlite.NoIndex + column // avoid one index lookup per element and instance
+		}
+		b.write(concat(" AND ", inNumbers(column, numbers)))
+		conditions = slices.Delete(slices.Clone(conditions), at, at+1)
+	}
 	return finishSubquery(b, fields, conditions)
+}
+
+func selectsActiveElements(c Condition) bool {
+	return c.Field == "elementInstanceState" && c.Op == Eq && len(c.Values) == 1 && c.Values[0] == "ACTIVE"
 }
 
 // countAtElements returns a statement that counts the process instances that are active at given elements, using only
@@ -130,7 +134,7 @@ func countAtElements(pc planContext, owners *ownerFilter, rest []Condition) *sta
 		switch {
 		case ok && !hasElementIDs:
 			numbers, hasElementIDs = matching, true
-		case c.Field == "elementInstanceState" && c.Op == Eq && c.Values[0] == "ACTIVE":
+		case selectsActiveElements(c):
 			active = true
 		case !selectsDefinitions(c): // the element numbers already imply the definitions
 			return nil

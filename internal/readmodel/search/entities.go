@@ -1,6 +1,8 @@
 package search
 
 import (
+	"slices"
+
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
@@ -10,7 +12,8 @@ var (
 	processDefinitions = newEntity("process definitions", projection.ProcessDefinitions,
 		byProcess(ReadProcessDefinition),
 		requiredField("hasStartForm", kindBool, "CAST(t.start_form IS NOT NULL AS INTEGER)"))
-	incidents            = childOfInstance(newEntity("incidents", projection.Incidents, byProcess(ReadProcessInstance)))
+	incidents = childOfInstance(newEntity("incidents", projection.Incidents, byProcess(ReadProcessInstance),
+		errorMessageField("t.message")))
 	messageSubscriptions = newEntity("message subscriptions", projection.MessageSubscriptions,
 		byProcess(ReadProcessInstance), subscriptionTypeField(),
 		elementDefinitionField("processDefinitionName", kindString, "name"),
@@ -21,8 +24,25 @@ var (
 		byDecision(ReadDecisionDefinition)))
 	decisionRequirements = excludeDeleted(newEntity("decision requirements", projection.DecisionRequirements,
 		byDecision(ReadDecisionRequirements)))
-	decisionInstances = newEntity("decision instances", projection.DecisionInstances, byDecision(ReadDecisionInstance))
+	decisionInstances = newEntity("decision instances", projection.DecisionInstances, byDecision(ReadDecisionInstance),
+		minusOneIfMissing(nullableField("processDefinitionKey", kindKey, "t.process_definition")),
+		minusOneIfMissing(nullableField("processInstanceKey", kindKey, "t.process_instance")),
+		minusOneIfMissing(elementInstanceKeyField("elementInstanceKey")))
 )
+
+// minusOneIfMissing returns a key field whose missing value equals -1, as which the API shows it.
+func minusOneIfMissing(plain *field) *field {
+	f := *plain
+	f.where = func(b *builder, c Condition) error {
+		values, err := bindAll(c, kindKey)
+		if err != nil || !slices.Contains(values, operand{v: int64(-1)}) {
+			return plain.writeCondition(b, c)
+		}
+		writeComparison(b, "ifnull("+plain.value+",-1)", kindKey, c.Op, values)
+		return nil
+	}
+	return &f
+}
 
 // subscriptionTypeField returns the field that distinguishes start events, which have no process instance.
 func subscriptionTypeField() *field {

@@ -98,7 +98,7 @@ func (e *entity[T]) countStatement(pc planContext, q Query, restrict *statement)
 		if err != nil {
 			return statement{}, err
 		}
-		if s := countAtElements(pc, &owners, rest); s != nil {
+		if s := countAtElements(pc, &owners, rest); s != nil && pc.choose("count in the element index", true) {
 			return *s, nil
 		}
 	}

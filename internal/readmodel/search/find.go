@@ -52,7 +52,7 @@ func countMatches[T any](
 	s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict *statement, total *int64,
 ) error {
 	if restrict == nil {
-		if known := e.totalFromCounters(v.newPlanContext(), q); known != nil {
+		if known := e.totalFromCounters(v.newPlanContext(), q); known != nil && p.pc.choose("read counters", true) {
 			count, isExact, err := s.sumCounters(*known)
 			if *total = countInState(count, q.Conditions); err != nil || isExact {
 				return err

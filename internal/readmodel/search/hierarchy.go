@@ -2,6 +2,7 @@ package search
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -13,7 +14,7 @@ import (
 const maxDepth = 1100
 
 // CallHierarchy returns the process instances from the root down to the given one, or ErrNotFound. It omits ancestors
-// that the caller may not read.
+// that the caller may not read, and ends below an ancestor that was deleted.
 func (v *View) CallHierarchy(ctx context.Context, processInstanceKey int64) ([]record.ProcessInstance, error) {
 	instance, err := v.ProcessInstance(ctx, processInstanceKey)
 	if err != nil {
@@ -21,7 +22,9 @@ func (v *View) CallHierarchy(ctx context.Context, processInstanceKey int64) ([]r
 	}
 	chain := []record.ProcessInstance{*instance}
 	for depth := 0; instance.ParentKey != 0 && depth < maxDepth; depth++ {
-		if instance, err = v.unrestricted().ProcessInstance(ctx, instance.ParentKey); err != nil {
+		if instance, err = v.unrestricted().ProcessInstance(ctx, instance.ParentKey); errors.Is(err, ErrNotFound) {
+			break
+		} else if err != nil {
 			return nil, err
 		}
 		if v.access.authorize(ReadProcessInstance, projection.ProcessInstances.Owner(instance)) == nil {

@@ -55,8 +55,6 @@ func BenchmarkMillionConsole(b *testing.B) {
 			return int64(len(rows)), err
 		}},
 		{"suspended instances", allRows(v.Statistics().InstancesByProcess, query(nil, where("state", Eq, "SUSPENDED")))},
-		{"multi-instance bodies", allRows(v.Statistics().MultiInstanceBodies,
-			query(nil, where("processDefinitionId", Eq, "process-0")))},
 		{"jobs without a worker", func() (int64, error) {
 			idle, err := v.IdleJobs(b.Context(), time.Now().UnixMilli())
 			return int64(len(idle)), err

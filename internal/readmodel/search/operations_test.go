@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -157,47 +156,10 @@ func TestIncidentSearchIncludesDescendants(t *testing.T) {
 	}
 }
 
-func (w *dataset) countElements(keep func(record.ElementInstance) bool) []ElementCount {
-	counts := map[string]*ElementCount{}
-	for _, e := range filter(w.elements, keep) {
-		c := counts[e.ElementID]
-		if c == nil {
-			c = &ElementCount{ElementID: e.ElementID}
-			counts[e.ElementID] = c
-		}
-		switch {
-		case e.State == "COMPLETED":
-			c.Completed++
-		case e.State == "TERMINATED":
-			c.Canceled++
-		case e.HasIncident:
-			c.Incidents++
-		default:
-			c.Active++
-		}
-	}
-	var out []ElementCount
-	for _, c := range counts {
-		out = append(out, *c)
-	}
-	slices.SortFunc(out, func(a, b ElementCount) int { return strings.Compare(a.ElementID, b.ElementID) })
-	return out
-}
-
 func TestStatistics(t *testing.T) {
 	w := newDataset(13, 120)
 	r := project(t, w.records()...)
 	ctx := context.Background()
-	active := Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"ACTIVE"}}}}
-	isActive := map[int64]bool{}
-	for _, p := range w.instances {
-		isActive[p.Key] = p.State == "ACTIVE"
-		got, err := r.Statistics().InstanceElements(ctx, p.Key)
-		if want := w.countElements(func(e record.ElementInstance) bool { return e.ProcessInstance == p.Key }); err != nil ||
-			!reflect.DeepEqual(got, want) {
-			t.Errorf("elements of instance %d: %v, %v; want %v", p.Key, got, err, want)
-		}
-	}
 	versions := map[int64]DefinitionCount{}
 	byVersion, err := r.Statistics().ActiveByVersion(ctx)
 	if err != nil || len(byVersion) != len(w.definitions) {
@@ -207,17 +169,6 @@ func TestStatistics(t *testing.T) {
 		versions[c.Definition.Key] = c
 	}
 	for _, d := range w.definitions {
-		all, err := r.Statistics().DefinitionElements(ctx, d.Key, Query{})
-		if want := w.countElements(func(e record.ElementInstance) bool { return e.DefinitionKey == d.Key }); err != nil ||
-			!reflect.DeepEqual(all, want) {
-			t.Errorf("elements of %d: %v, %v; want %v", d.Key, all, err, want)
-		}
-		some, err := r.Statistics().DefinitionElements(ctx, d.Key, active)
-		if want := w.countElements(func(e record.ElementInstance) bool {
-			return e.DefinitionKey == d.Key && isActive[e.ProcessInstance]
-		}); err != nil || !reflect.DeepEqual(some, want) {
-			t.Errorf("elements of active instances of %d: %v, %v; want %v", d.Key, some, err, want)
-		}
 		mine := filter(w.instances, func(p record.ProcessInstance) bool {
 			return p.Definition.Key == d.Key && (p.State == "ACTIVE" || p.State == "SUSPENDED")
 		})

@@ -120,30 +120,3 @@ func (st Statistics) InstancesByProcess(ctx context.Context, q Query) (counts []
 		})
 	return counts, err
 }
-
-// BodyCount is the part of an ElementCount that consists of multi-instance bodies.
-type BodyCount struct {
-	ElementID string `json:"elementId"`
-	Active    int64  `json:"active"`
-	Incidents int64  `json:"incidents"`
-}
-
-// MultiInstanceBodies counts the bodies in the matching process instances whose element has active iterations. A body
-// without iterations is left out, because only the body represents its element then.
-func (st Statistics) MultiInstanceBodies(ctx context.Context, q Query) (counts []BodyCount, err error) {
-	q.Conditions = append(slices.Clip(q.Conditions),
-		Condition{Field: "state", Op: In, Values: []any{"ACTIVE", "SUSPENDED"}})
-	const columns = `SELECT e.element_id, count(*) - sum(x.has_incident), sum(x.has_incident)
-		FROM (SELECT t.key FROM process_instance t`
-	bodies := fmt.Sprintf(`) t%s WHERE +x.state = %d AND +x.type = %d AND EXISTS (SELECT 1 FROM element_instance i
-		WHERE i.process_instance = t.key AND +i.element = x.element AND +i.state = x.state AND i.type <> x.type)
-		GROUP BY e.element_id`,
-		joinElementInstances, projection.TextActive, st.view.dict().Number("MULTI_INSTANCE_BODY"))
-	err = aggregate(ctx, st.view, processInstances, q, columns, bodies, func(scan func(...any) error) error {
-		var c BodyCount
-		err := scan(&c.ElementID, &c.Active, &c.Incidents)
-		counts = append(counts, c)
-		return err
-	})
-	return counts, err
-}

@@ -93,6 +93,12 @@ func like(s, p []rune) bool {
 func (o *oracle[T]) matchesAll(r *T, conditions []Condition) bool {
 	groups := map[string][]Condition{}
 	for _, c := range conditions {
+		if incident, ok := any(r).(*record.Incident); ok && c.Field == "errorMessage" {
+			if !matchPhrase(incident.Message, c) {
+				return false
+			}
+			continue
+		}
 		if value, ok := o.values[c.Field]; ok {
 			if !match(value(r), c) {
 				return false
@@ -243,17 +249,21 @@ func (w *dataset) incidentsMatch(instance int64, conditions []Condition) bool {
 	}
 	return len(positive) == 0 || slices.ContainsFunc(w.incidents, func(i record.Incident) bool {
 		return i.ProcessInstance == instance && i.State == "ACTIVE" && !slices.ContainsFunc(positive, func(c Condition) bool {
-			if c.Field == "errorMessage" && c.Op != Like && c.Op != Exists {
-				contains := slices.ContainsFunc(c.Values, func(v any) bool {
-					return v == i.Message || v != "" && strings.Contains(i.Message, v.(string))
-				})
-				return contains == (c.Op == Neq || c.Op == NotIn)
+			if c.Field == "errorMessage" {
+				return !matchPhrase(i.Message, c)
 			}
-			return !match(map[string]any{
-				"errorMessage":          i.Message,
-				"incidentErrorHashCode": int64(projection.MessageHash(i.Message)),
-			}[c.Field], c)
+			return !match(int64(projection.MessageHash(i.Message)), c)
 		})
+	})
+}
+
+// matchPhrase evaluates a condition for the message of an incident.
+func matchPhrase(message string, c Condition) bool {
+	if c.Op == Like || c.Op == Exists || c.Op >= Gt {
+		return match(message, c)
+	}
+	return (c.Op == Eq || c.Op == In) == slices.ContainsFunc(c.Values, func(v any) bool {
+		return v == message || v != "" && strings.Contains(strings.ToLower(message), strings.ToLower(v.(string)))
 	})
 }
 

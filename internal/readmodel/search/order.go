@@ -118,15 +118,15 @@ func (f *field) writeAfter(b *builder, v any, desc, backwards bool) {
 // compare orders two positions in the same way as the ORDER BY clause.
 func (o *order) compare(a, b cursor) int {
 	for i := range a.values {
-		if c := compareSortValues(a.values[i], b.values[i], o.desc[i]); c != 0 {
+		if c := CompareSortValues(a.values[i], b.values[i], o.desc[i]); c != 0 {
 			return c
 		}
 	}
-	return compareSortValues(a.key, b.key, o.desc[len(a.values)])
+	return CompareSortValues(a.key, b.key, o.desc[len(a.values)])
 }
 
-// compareSortValues compares two strings or two int64 values. nil sorts last in both directions.
-func compareSortValues(a, b any, desc bool) int {
+// CompareSortValues compares two strings or two int64 values. nil sorts last in both directions.
+func CompareSortValues(a, b any, desc bool) int {
 	switch {
 	case a == b:
 		return 0

@@ -3,6 +3,7 @@ package search
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
@@ -130,10 +131,8 @@ func (e *entity[T]) writeOwnerFilter(b *builder, owners *ownerFilter, conditions
 	case orderedScan:
 		column = sqlite.NoIndex + column
 	case instanceLookup:
-		b.WriteString("t.process_instance IN (SELECT p.key FROM process_instance p WHERE p.process")
-		b.writeIn(numbers)
-		b.WriteByte(')')
-		return true
+		b.write(concat(belongsToInstanceOf("t", numbers), " AND "))
+		column = sqlite.NoIndex + column
 	}
 	if len(numbers) == 0 {
 		b.WriteString("FALSE")
@@ -142,6 +141,19 @@ func (e *entity[T]) writeOwnerFilter(b *builder, owners *ownerFilter, conditions
 	b.WriteString(column)
 	b.writeIn(numbers)
 	return true
+}
+
+// belongsToInstanceOf returns the condition that a row belongs to a process instance that is in one of the processes,
+// or was migrated out of one. The row's own process can be another.
+func belongsToInstanceOf(row string, processes []int64) statement {
+	labels := make([]string, len(processes))
+	for i, number := range processes {
+		labels[i] = strconv.FormatInt(number, 10)
+	}
+	return concat(row+".process_instance IN (SELECT p.key FROM process_instance p WHERE ",
+		inNumbers("p.process", processes), statement{
+			fmt.Sprintf(" UNION ALL SELECT owner FROM label WHERE kind = %d AND value%s)", projection.LabelFormerProcess,
+				sqlite.InList), []any{sqlite.EncodeList(labels)}})
 }
 
 // writeIsKnownProcess writes the condition for all processes in the dictionary. The statement can also see processes
@@ -181,7 +193,8 @@ func (e *entity[T]) writeTaskAccess(b *builder, owners *ownerFilter, conditions 
 	if len(permitted) == len(all) {
 		return
 	}
-	if instances.All() > 4*maxInstanceLookups { // the limit is higher because few instances have tasks
+	// The limit is higher because few instances have tasks.
+	if b.choose("check the permission per task", instances.All() > 4*maxInstanceLookups) {
 		b.WriteString(" AND (t.process")
 		b.writeIn(permitted)
 		b.WriteString(" OR t.key IN (")
@@ -198,8 +211,8 @@ func (e *entity[T]) writeTaskAccess(b *builder, owners *ownerFilter, conditions 
 	if created {
 		fmt.Fprintf(b, "SELECT u.key FROM user_task u WHERE u.state = %d AND u.process", projection.TextCreated)
 	} else {
-		b.WriteString(
-			"SELECT u.key FROM process_instance p CROSS JOIN user_task u ON u.process_instance = p.key WHERE p.process")
+		b.write(concat("SELECT u.key FROM user_task u WHERE ", belongsToInstanceOf("u", permitted),
+			" AND "+sqlite.NoIndex+"u.process"))
 	}
 	b.writeIn(permitted)
 	b.WriteByte(')')

@@ -108,7 +108,7 @@ func (e *entity[T]) choosePage(s *snapshot, q Query, p *plan) (_ statement, err 
 		return p.page, nil
 	case adaptive != nil:
 		keys, err = adaptive.leadingKeys()
-	case e.sortsByDefinition(q, p):
+	case e.sortsByDefinition(q, p) && p.pc.choose("sort definitions first", true):
 		keys, err = e.leadingKeysByDefinition(s, q, p)
 	default:
 		return p.page, nil

@@ -132,7 +132,9 @@ func randomQuery[T any](w *dataset, e *entity[T], o *oracle[T]) (q Query) {
 			if len(out) > 0 && w.rand.IntN(3) == 0 { // several operators on the same field
 				field = out[len(out)-1].Field
 			}
-			out = append(out, randomCondition(w, e, o, field))
+			if more := append(out, randomCondition(w, e, o, field)); !hasBothBatchFields(more) {
+				out = more
+			}
 		}
 		return out
 	}

@@ -3,6 +3,7 @@ package search
 import (
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // Errors that callers can test with errors.Is.
@@ -123,7 +124,7 @@ type Result[T any] struct {
 	End   string // Start and End are the cursors of the first and last item, if any
 }
 
-// validate checks a query's size limits and paging parameters.
+// validate checks a query's size limits, paging parameters and fields that exclude each other.
 func (q *Query) validate() error {
 	n := len(q.Conditions)
 	for _, group := range q.Or {
@@ -132,6 +133,8 @@ func (q *Query) validate() error {
 	switch {
 	case n > maxConditions:
 		return &FieldError{"filter", fmt.Sprintf("has %d conditions, but at most %d are allowed", n, maxConditions)}
+	case hasBothBatchFields(q.Conditions) || slices.ContainsFunc(q.Or, hasBothBatchFields):
+		return &FieldError{"filter", "has both batchOperationId and batchOperationKey; use only batchOperationKey"}
 	case len(q.Sort) > maxSort:
 		return &FieldError{"sort", fmt.Sprintf("has %d fields, but at most %d are allowed", len(q.Sort), maxSort)}
 	case q.Page.Limit < 0 || q.Page.Limit > MaxLimit:
@@ -144,4 +147,12 @@ func (q *Query) validate() error {
 		return &FieldError{"page", "has both from and a cursor, but only one is allowed"}
 	}
 	return nil
+}
+
+// hasBothBatchFields reports whether a conjunction uses batchOperationKey together with its deprecated name.
+func hasBothBatchFields(conditions []Condition) bool {
+	has := func(field string) bool {
+		return slices.ContainsFunc(conditions, func(c Condition) bool { return c.Field == field })
+	}
+	return has("batchOperationId") && has("batchOperationKey")
 }

@@ -16,6 +16,7 @@ type Reader struct {
 	store      *projection.Store
 	statements *statementCache
 	timeout    time.Duration
+	override   PlanOverride
 }
 
 // NewReader returns a reader with a timeout per query. A timeout of 0 means 10 seconds.
@@ -25,6 +26,13 @@ func NewReader(store *projection.Store, timeout time.Duration) *Reader {
 	}
 	return &Reader{store: store, statements: newStatementCache(store.Readers()), timeout: timeout}
 }
+
+// PlanOverride decides between two plans that return the same result. It receives the name of a choice and the answer
+// that is estimated to be cheaper.
+type PlanOverride func(choice string, estimate bool) bool
+
+// OverridePlans lets a test run the plans that the size of its data would not select. Call it before the first query.
+func (r *Reader) OverridePlans(override PlanOverride) { r.override = override }
 
 // For returns the view of a caller with the given access.
 func (r *Reader) For(a Access) *View { return &View{reader: r, access: a} }
@@ -45,7 +53,8 @@ func (v *View) dict() *projection.Dictionary { return v.reader.store.Dictionary(
 // newPlanContext returns the planning inputs for the view's caller.
 func (v *View) newPlanContext() planContext {
 	store := v.reader.store
-	return planContext{dict: v.dict(), counts: store.Count, access: &v.access, isShared: store.IsShared()}
+	return planContext{dict: v.dict(), counts: store.Count, access: &v.access, isShared: store.IsShared(),
+		override: v.reader.override}
 }
 
 // snapshot runs statements against one consistent state of the read model. All queries of this package use one.

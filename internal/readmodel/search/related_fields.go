@@ -93,7 +93,7 @@ const hasRetriesLeft = "CAST(t.key IN (SELECT process_instance FROM job WHERE fa
 // writeHasIncident writes the condition that the process instance has an active incident that meets all conditions.
 func writeHasIncident(b *builder, conditions, all []Condition) error {
 	fields := fieldsByName(
-		&field{name: "errorMessage", kind: kindString, where: containsPhrase},
+		errorMessageField("x.message"),
 		requiredField("incidentErrorHashCode", kindNumber, "x.hash"),
 	)
 	for i, c := range conditions {
@@ -112,7 +112,7 @@ func writeHasIncident(b *builder, conditions, all []Condition) error {
 			return writeHasIncident(b, rest, all)
 		}
 	}
-	if b.matchesFewInstances(all) {
+	if b.choose("check incidents per instance", b.matchesFewInstances(all)) {
 		b.WriteString("EXISTS (SELECT 1 FROM incident x WHERE x.process_instance = t.key AND x.state = " + activeLiteral)
 	} else {
 		b.WriteString("t.key IN (SELECT x.process_instance FROM incident x WHERE x.state = " + activeLiteral)
@@ -120,25 +120,28 @@ func writeHasIncident(b *builder, conditions, all []Condition) error {
 	return finishSubquery(b, fields, conditions)
 }
 
-// containsPhrase writes a condition on the message of the incident x. Equality means that the message contains the
-// text. As everywhere, an empty text matches only a missing value.
-func containsPhrase(b *builder, c Condition) error {
-	isNegated := c.Op == Neq || c.Op == NotIn
-	if !isEquality(c) && !isNegated {
-		b.write(compareText("x.message", c))
+// errorMessageField returns the field for the message of an incident. Equality means that the message contains the
+// text, ignoring case. As everywhere, an empty text matches only a missing value.
+func errorMessageField(column string) *field {
+	return &field{name: "errorMessage", kind: kindString, where: func(b *builder, c Condition) error {
+		values, err := bindAll(c, kindString)
+		if err != nil {
+			return err
+		}
+		if c.Op == Neq || c.Op == NotIn {
+			b.WriteString("NOT ")
+		} else if !isEquality(c) {
+			b.write(compareText(column, c))
+			return nil
+		}
+		phrases := make([]string, len(values))
+		for i, v := range values {
+			phrases[i] = v.v.(string)
+		}
+		condition, args := sqlite.ContainsPhrase(column, phrases)
+		b.write(statement{condition, args})
 		return nil
-	}
-	phrases := make([]string, len(c.Values))
-	for i, phrase := range c.Values {
-		phrases[i] = phrase.(string)
-	}
-	if isNegated {
-		b.WriteString("NOT ")
-	}
-	b.write(statement{"EXISTS (SELECT 1 FROM " + sqlite.ListTable + " p WHERE CASE p.value WHEN '' " +
-		"THEN x.message IS NULL ELSE " + sqlite.Contains("x.message", "p.value") + " END)",
-		[]any{sqlite.EncodeList(phrases)}})
-	return nil
+	}}
 }
 
 // activeLiteral is the interned state ACTIVE as an SQL literal.

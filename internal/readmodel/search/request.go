@@ -83,6 +83,9 @@ func fromCondition(c contract.Condition) []Condition {
 		}
 		return values
 	}
+	if c.Field == "isLatestVersion" && !c.Values[0].Flag { // an option, and false turns it off
+		return nil
+	}
 	out := Condition{Field: c.Field, Op: opByContractOp[c.Op]}
 	if c.Op == contract.OpExists {
 		out.Values = []any{c.Exists}

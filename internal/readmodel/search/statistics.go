@@ -18,90 +18,6 @@ type Statistics struct{ view *View }
 // Statistics returns the aggregate queries of the view.
 func (v *View) Statistics() Statistics { return Statistics{v} }
 
-// ElementCount is the number of an element's instances by state. An active instance with an incident counts only under
-// Incidents.
-type ElementCount struct {
-	ElementID string
-	Active    int64
-	Canceled  int64
-	Incidents int64
-	Completed int64
-}
-
-// elementSums is the SELECT list for an ElementCount.
-var elementSums = fmt.Sprintf(`SELECT e.element_id,
-	count(*) FILTER (WHERE x.state = %d AND x.has_incident = 0), count(*) FILTER (WHERE x.state = %d),
-	count(*) FILTER (WHERE x.state = %d AND x.has_incident = 1), count(*) FILTER (WHERE x.state = %d) `,
-	projection.TextActive, projection.TextTerminated, projection.TextActive, projection.TextCompleted)
-
-// joinElementInstances is the SQL that joins the process instance t to its element instances x and their elements e.
-const joinElementInstances = " CROSS JOIN element_instance x ON x.process_instance = t.key" +
-	" CROSS JOIN element e ON e.id = x.element"
-
-// DefinitionElements counts the element instances in a definition's process instances that match the query. It ignores
-// sorting and paging, and returns ErrNotFound if the definition does not exist.
-func (st Statistics) DefinitionElements(ctx context.Context, definitionKey int64, q Query) ([]ElementCount, error) {
-	d, err := st.view.unrestricted().ProcessDefinition(ctx, definitionKey)
-	if err == nil {
-		err = st.view.access.authorize(ReadProcessInstance, projection.ProcessDefinitions.Owner(d))
-	}
-	if err == nil {
-		err = q.validate()
-	}
-	if err != nil {
-		return nil, err
-	}
-	if len(q.Conditions) == 0 && len(q.Or) == 0 {
-		return st.elementsFromCounters(ctx, definitionKey)
-	}
-	filter := q
-	q.Conditions = append([]Condition{
-		{Field: "processDefinitionKey", Op: Eq, Values: []any{definitionKey}},
-	}, q.Conditions...)
-	pc := st.view.newPlanContext()
-	pc.rows, pc.order = MaxTotal, anyOrder
-	where := builder{planContext: &pc}
-	if err := processInstances.writeWhere(&where, q, nil); err != nil {
-		return nil, err
-	}
-	var b builder
-	if isStartPeriod(filter) {
-		b.write(countElementsInPeriod(pc.dict.DefinitionNumber(definitionKey), filter.Conditions))
-	} else {
-		b.write(concat(elementSums+"FROM process_instance t"+joinElementInstances, where.statement(),
-			" GROUP BY e.element_id ORDER BY e.element_id"))
-	}
-	return st.elementCounts(ctx, &b)
-}
-
-// elementsFromCounters returns the unfiltered counts for the elements of a definition that have instances.
-func (st Statistics) elementsFromCounters(ctx context.Context, definitionKey int64) (counts []ElementCount, err error) {
-	dict := st.view.dict()
-	numbers := dict.ElementsOfDefinition(dict.DefinitionNumber(definitionKey))
-	byNumber, err := readCounters(ctx, st.view, counterSet{projection.ByElement, numbers})
-	for n, count := range byNumber {
-		if count.All() > 0 {
-			e, _ := dict.Element(n)
-			counts = append(counts, ElementCount{e.ID, count.Active, count.Terminated, count.Failed, count.Completed})
-		}
-	}
-	slices.SortFunc(counts, func(a, b ElementCount) int { return cmp.Compare(a.ElementID, b.ElementID) })
-	return counts, err
-}
-
-// InstanceElements counts the element instances of a process instance, or returns ErrNotFound.
-func (st Statistics) InstanceElements(ctx context.Context, processInstanceKey int64) ([]ElementCount, error) {
-	if _, err := st.view.ProcessInstance(ctx, processInstanceKey); err != nil {
-		return nil, err
-	}
-	var b builder
-	b.WriteString(elementSums +
-		"FROM element_instance x CROSS JOIN element e ON e.id = x.element WHERE x.process_instance = ")
-	b.param(processInstanceKey)
-	b.WriteString(" GROUP BY e.element_id ORDER BY e.element_id")
-	return st.elementCounts(ctx, &b)
-}
-
 // SequenceFlows returns the distinct IDs of the sequence flows that a process instance took, in order of first use.
 func (v *View) SequenceFlows(ctx context.Context, i *record.ProcessInstance) (flows []string, err error) {
 	var b builder
@@ -121,16 +37,6 @@ func (v *View) SequenceFlows(ctx context.Context, i *record.ProcessInstance) (fl
 		return err
 	})
 	return flows, err
-}
-
-func (st Statistics) elementCounts(ctx context.Context, b *builder) (counts []ElementCount, err error) {
-	err = st.view.rows(ctx, projection.Search, "counting element instances", b, func(scan func(...any) error) error {
-		var c ElementCount
-		err := scan(&c.ElementID, &c.Active, &c.Canceled, &c.Incidents, &c.Completed)
-		counts = append(counts, c)
-		return err
-	})
-	return counts, err
 }
 
 // DefinitionCount holds the active process instances and message subscriptions of a process definition.
@@ -207,12 +113,17 @@ func (st Statistics) ActiveByVersion(ctx context.Context) ([]DefinitionCount, er
 var definitionsWithReadableInstances = newEntity("process definitions", projection.ProcessDefinitions,
 	byProcess(ReadProcessInstance))
 
+// openSubscriptions selects the message subscriptions that wait for a message.
+var openSubscriptions = func() *entity[record.MessageSubscription] {
+	open := *messageSubscriptions
+	open.baseCondition = fmt.Sprintf("t.key IN (SELECT key FROM message_subscription WHERE state = %d "+
+		"UNION ALL SELECT key FROM message_subscription WHERE correlated_open = 1)", projection.TextCreated)
+	return &open
+}()
+
 // SubscriptionsByDefinition counts the matching open message subscriptions by definition and tenant.
 func (st Statistics) SubscriptionsByDefinition(ctx context.Context, q Query) (counts []DefinitionCount, err error) {
-	q.Conditions = append([]Condition{
-		{Field: "messageSubscriptionState", Op: Eq, Values: []any{"CREATED"}},
-	}, q.Conditions...)
-	err = aggregate(ctx, st.view, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT "+
+	err = aggregate(ctx, st.view, openSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT "+
 		"t.process_instance) FROM message_subscription t CROSS JOIN element e ON e.id = t.element",
 		" GROUP BY e.definition, t.process ORDER BY e.definition, t.process", func(scan func(...any) error) error {
 			var c DefinitionCount
@@ -239,11 +150,11 @@ var activeIncidents = Query{Conditions: []Condition{{Field: "state", Op: Eq, Val
 
 // Errors counts process instances by the message of their active incidents, most first.
 func (st Statistics) Errors(ctx context.Context) (counts []ErrorCount, err error) {
-	message := fmt.Sprintf("(SELECT m.message FROM incident m WHERE m.hash = g.hash AND m.state = %d LIMIT 1)",
-		projection.TextActive)
-	err = aggregate(ctx, st.view, incidents, activeIncidents, "SELECT g.hash, ifnull("+message+
-		",''), g.n FROM (SELECT t.hash, count(DISTINCT t.process_instance) AS n FROM incident t",
-		" GROUP BY t.hash) g ORDER BY 3 DESC, 2", func(scan func(...any) error) error {
+	// Different messages can have the same hash, so the message must come from an incident that the caller may read.
+	err = aggregate(ctx, st.view, incidents, activeIncidents, "SELECT g.hash, ifnull(m.message,''), g.n FROM "+
+		"(SELECT t.hash, min(t.key) AS first, count(DISTINCT t.process_instance) AS n FROM incident t",
+		" GROUP BY t.hash) g CROSS JOIN incident m ON m.key = g.first ORDER BY 3 DESC, 2",
+		func(scan func(...any) error) error {
 			var c ErrorCount
 			err := scan(&c.Hash, &c.Message, &c.Instances)
 			counts = append(counts, c)

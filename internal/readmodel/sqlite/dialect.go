@@ -101,6 +101,31 @@ func (l *IntegerList) Scan(src any) error {
 // Contains returns the condition that the string in one column contains the string in another.
 func Contains(column, part string) string { return containsFunction + "(" + column + ", " + part + ")" }
 
+// ContainsPhrase returns the condition that the string in a column contains one of the phrases, ignoring case. An empty
+// phrase matches only NULL. The condition is never NULL itself.
+func ContainsPhrase(column string, phrases []string) (condition string, args []any) {
+	var from, to strings.Builder // only the letters of the phrases need folding
+	folded, isListed := make([]string, len(phrases)), map[rune]bool{}
+	for i, phrase := range phrases {
+		folded[i] = strings.Map(FoldCase, phrase)
+		for _, r := range folded[i] {
+			if isListed[r] {
+				continue
+			}
+			isListed[r] = true
+			for _, variant := range CaseVariants(r) {
+				if variant != r {
+					from.WriteRune(variant)
+					to.WriteRune(r)
+				}
+			}
+		}
+	}
+	return "EXISTS (SELECT 1 FROM (SELECT " + translateFunction + "(" + column + ", ?, ?) AS text LIMIT 1) folded, " +
+		ListTable + " p WHERE CASE p.value WHEN '' THEN " + column + " IS NULL ELSE " +
+		Contains("folded.text", "p.value") + " END)", []any{from.String(), to.String(), EncodeList(folded)}
+}
+
 // Pattern is a parameter that holds a $like pattern.
 type Pattern string
 

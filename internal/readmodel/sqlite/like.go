@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"database/sql/driver"
 	"fmt"
 	"strings"
@@ -17,7 +18,24 @@ const LikeFunction = "tutti_like"
 // containsFunction is the SQL name of strings.Contains. SQLite's instr takes quadratic time.
 const containsFunction = "tutti_contains"
 
+// translateFunction is the SQL name of translate. PostgreSQL has the same function.
+const translateFunction = "translate"
+
+// translate replaces each character of text that occurs in from with the character at the same position in to.
+func translate(text, from, to string) string {
+	replacements, targets := map[rune]rune{}, []rune(to)
+	for i, r := range []rune(from) {
+		replacements[r] = targets[i]
+	}
+	return strings.Map(func(r rune) rune { return cmp.Or(replacements[r], r) }, text)
+}
+
 func init() {
+	sqlite.MustRegisterFunction(translateFunction, &sqlite.FunctionImpl{NArgs: 3, Deterministic: true,
+		Scalar: func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
+			text, _ := args[0].(string)
+			return translate(text, args[1].(string), args[2].(string)), nil
+		}})
 	sqlite.MustRegisterFunction(containsFunction, &sqlite.FunctionImpl{NArgs: 2, Deterministic: true, VolatileArgs: true,
 		Scalar: func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
 			text, _ := args[0].(string)
@@ -43,6 +61,22 @@ const IgnoreCasePrefix = "(?i)"
 
 // FoldCase maps all case variants of a letter to one. Lower case alone would keep the two Greek sigmas apart.
 func FoldCase(r rune) rune { return unicode.ToLower(unicode.ToUpper(r)) }
+
+// CaseVariants returns the letters that equal r if case is ignored. With the collation "C", PostgreSQL itself knows
+// only the cases of ASCII letters.
+func CaseVariants(r rune) string {
+	folded := FoldCase(r)
+	if folded == 'i' {
+		return "iIıİ" // SimpleFold omits the Turkish letters
+	}
+	variants := string(folded)
+	for v := unicode.SimpleFold(folded); v != folded; v = unicode.SimpleFold(v) {
+		if FoldCase(v) == folded {
+			variants += string(v)
+		}
+	}
+	return variants
+}
 
 // likePrefilter returns a pattern for SQLite's LIKE that accepts every match of a $like pattern that ignores case.
 // LIKE rejects other rows faster than a call into Go. The pattern is one short segment, so LIKE takes linear time.
