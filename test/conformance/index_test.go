@@ -4,9 +4,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -133,5 +135,17 @@ func TestIndexReferencesResolve(t *testing.T) {
 		if !strings.Contains(guide, e.difference) {
 			t.Errorf("%s: docs/guides/migration.md does not contain %q", e.position, e.difference)
 		}
+	}
+}
+
+func TestIndexCoversEveryOperation(t *testing.T) {
+	missing := readOperations(t)
+	for _, e := range readIndex(t) {
+		for _, name := range e.operations {
+			delete(missing, name)
+		}
+	}
+	if len(missing) > 0 {
+		t.Errorf("the index has no line for these operations: %v", slices.Sorted(maps.Keys(missing)))
 	}
 }
