@@ -23,7 +23,8 @@ func TestDocumentedRules(t *testing.T) {
 			for _, rule := range parseRules(t, file) {
 				t.Run(rule.title, func(t *testing.T) {
 					rule.run(t, 1, 0)
-					t.Run("one step per batch", func(t *testing.T) { rule.run(t, 1, 1) })
+					t.Run("thresholds of 1", func(t *testing.T) { rule.run(t, 1, 1) })
+					t.Run("thresholds of 2", func(t *testing.T) { rule.run(t, 1, 2) })
 					t.Run("three partitions", func(t *testing.T) { rule.run(t, 3, 0) })
 				})
 			}
@@ -102,12 +103,18 @@ func expandModelLine(line string) string {
 <literalExpression id="l"><text>$3</text></literalExpression></decision></definitions>`)
 }
 
-func (r *documentedRule) run(t *testing.T, partitions int32, stepLimit int) {
+func (r *documentedRule) run(t *testing.T, partitions int32, threshold int) {
 	if len(r.steps) == 0 || len(r.steps[len(r.steps)-1].assertions) == 0 {
 		t.Fatal("a rule must end with an assertion")
 	}
-	s := &scenario{stepLimit: stepLimit}
+	s := &scenario{}
 	s.reset(partitions)
+	if threshold > 0 {
+		tuning := s.partition(1).engine.Tuning()
+		merges := tuning.OutputMerges // the rules read output collections from the records, which would lag
+		tuning.SetThresholds(threshold)
+		tuning.OutputMerges = merges
+	}
 	s.duplicate = partitions > 1
 	for _, step := range r.steps {
 		name, args, err := datadriven.ParseLine(step.command)

@@ -38,7 +38,8 @@ func (sc *Scheduler) queueOf(root int64) *stepQueue {
 
 // hasQueuedSteps reports whether an owner's queue is not empty.
 func (sc *Scheduler) hasQueuedSteps(root int64) bool {
-	return (sc.tx.meta.WaitingQueues > 0 || sc.tx.meta.Stopped > 0) && !sc.queueOf(root).isEmpty()
+	// the queue that holds the time slice does not count as waiting
+	return (sc.tx.meta.WaitingQueues > 0 || sc.tx.meta.Stopped > 0 || sc.inRound) && !sc.queueOf(root).isEmpty()
 }
 
 // ActiveMigration returns the step of the migration in progress under root, or nil. It is always first in the queue.
