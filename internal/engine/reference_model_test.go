@@ -17,6 +17,7 @@ type referenceGenerator struct {
 	lines      []string
 	callable   []string // the processes written so far; "" if omitted, which makes a call invalid
 	blocksLeft int
+	nests      bool   // the model has many sub-processes and call activities
 	favorite   string // a trigger that this model uses more often than the others
 }
 
@@ -24,6 +25,7 @@ type referenceGenerator struct {
 func referenceModel(seed uint64, omitted map[int]bool) (lines []string, parts int) {
 	g := &referenceGenerator{r: rand.New(rand.NewPCG(seed, 1)), omitted: omitted}
 	g.favorite = g.pick("timer", "message", "signal", "error", "escalation", "condition", "condition", "compensation")
+	g.nests = g.oneIn(3)
 	for _, id := range []string{"r", "q", "p"}[g.r.IntN(3):] {
 		g.blocksLeft = 2
 		if id == "p" {
@@ -138,7 +140,7 @@ func (g *referenceGenerator) content(from string, depth int) {
 }
 
 func (g *referenceGenerator) eventSubProcesses(depth int) {
-	for used := map[string]bool{}; depth < 3 && g.oneIn(5); {
+	for used := map[string]bool{}; depth < 3 && g.oneIn(4); {
 		if event := g.trigger(used, "timer", "message", "signal", "error", "escalation", "condition"); event != "" {
 			g.optional(func() {
 				start := g.id("s")
@@ -206,6 +208,9 @@ func (g *referenceGenerator) sequence(from string, depth, length int) string {
 func (g *referenceGenerator) end(from string) {
 	kind := g.maybe(3, "terminate", "error=E1", "error=E2", "escalation=U1", "signal=s1", "compensation",
 		"message=out type=send", `out.x="=1"`, "on.start=start", "escalation=U2 on.end=end", "terminate on.end=end")
+	if g.oneIn(3) && (g.favorite == "error" || g.favorite == "escalation") {
+		kind = g.maybe(1, map[string]string{"error": "error=E1", "escalation": "escalation=U1"}[g.favorite])
+	}
 	if !g.oneIn(4) {
 		g.line("%s -> end %s%s", from, g.id("e"), kind)
 	} else {
@@ -220,8 +225,13 @@ func (g *referenceGenerator) block(from string, depth int) string {
 		kinds = 12
 	}
 	switch n := g.r.IntN(kinds); {
+	case g.nests && depth < 3 && g.blocksLeft >= 0 && g.oneIn(2):
+		if len(g.callable) > 0 && g.oneIn(2) {
+			return g.activity(from+" -> ", g.call)
+		}
+		return g.subProcess(from, depth)
 	case n < 8:
-		return g.activity(from + " -> ")
+		return g.activity(from+" -> ", g.task)
 	case n < 10:
 		id, event := g.id("c"), g.event(g.pick("timer", "message", "signal", "condition"))
 		g.line("%s -> catch %s %s%s%s", from, id, event, g.outputs(), g.listeners("start", "end"))
@@ -254,16 +264,22 @@ func (g *referenceGenerator) throw(from string) string {
 	if g.favorite == "compensation" && g.oneIn(2) {
 		event = "compensation"
 	}
+	if g.favorite == "escalation" && g.oneIn(2) {
+		event = "escalation=U1"
+	}
 	g.line("%s -> throw %s %s%s", from, id, event, g.listeners("start", "end"))
 	return id
+}
+
+func (g *referenceGenerator) call(id string) string {
+	return "call " + id + " process=" + g.pick(g.callable...) + g.maybe(6, "no-parent") + g.maybe(4, "no-child")
 }
 
 // task returns the declaration of a task or call activity.
 func (g *referenceGenerator) task(id string) string {
 	switch n := g.r.IntN(12); {
 	case n < 3 && len(g.callable) > 0:
-		return fmt.Sprintf("call %s process=%s%s%s", id, g.pick(g.callable...), g.maybe(6, "no-parent"),
-			g.maybe(4, "no-child"))
+		return g.call(id)
 	case n < 7:
 		return "service " + id
 	case n < 9:
@@ -282,9 +298,9 @@ func (g *referenceGenerator) task(id string) string {
 }
 
 // activity writes a task or call activity after the prefix, which is empty or leads to it.
-func (g *referenceGenerator) activity(prefix string) string {
+func (g *referenceGenerator) activity(prefix string, declare func(id string) string) string {
 	id := g.id("a")
-	declaration := g.withAttributes(g.task(id))
+	declaration := g.withAttributes(declare(id))
 	g.line("%s%s", prefix, declaration)
 	return g.boundaries(id, declaration, prefix != "")
 }
@@ -313,7 +329,7 @@ func (g *referenceGenerator) boundaries(id, declaration string, canEnd bool) (ex
 		event := `when="=count(all[item != null]) = ` + g.pick("1", "2") + `"` + g.pick("", " non-interrupting")
 		g.optional(func() { g.line("boundary %s on %s %s", boundary, id, event) })
 	}
-	for used := map[string]bool{}; g.r.IntN(5) < 2 || len(used) == 0 && len(kinds) > 6 && g.oneIn(2); {
+	for used := map[string]bool{}; g.r.IntN(5) < 2 || len(used) == 0 && len(kinds) > 6 && !g.oneIn(3); {
 		event, boundary, merge := g.trigger(used, kinds...), g.id("b"), ""
 		if event != "" && g.optional(func() { merge = g.boundary(boundary+" on "+id+" "+event, exit, canEnd) }) {
 			exit = merge
@@ -398,7 +414,7 @@ func (g *referenceGenerator) adHoc(from string, depth int) string {
 	var activities []string
 	for range 1 + g.r.IntN(2) {
 		activities = append(activities, fmt.Sprint("a", g.ids+1))
-		if last := g.activity(""); g.oneIn(3) {
+		if last := g.activity("", g.task); g.oneIn(3) {
 			g.optional(func() { g.line("%s -> %s", last, g.task(g.id("a"))) })
 		}
 	}

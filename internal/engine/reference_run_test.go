@@ -238,6 +238,21 @@ func (g *commandGenerator) create() string {
 		`{"x":1,"y":2,"z":0,"k":"a"}`, `{"x":2,"y":1,"k":"b"}`, `{"y":0,"z":2,"k":"a"}`, `{"z":1}`)
 }
 
+func (g *commandGenerator) advance() string { return "advance " + g.pick("5s", "10s", "10s", "30s") }
+
+func (g *commandGenerator) publish(name string) string {
+	return "publish " + name + g.pick(" key=a", " key=a", " key=a", " key=b") +
+		g.pick("", " ttl=10s", " ttl=1h", " ttl=1h", " ttl=1h id=1") + g.variables()
+}
+
+// enclosing returns the nearest instance from i upwards, also across call activities, that matches, or nil.
+func (g *commandGenerator) enclosing(i *observedInstance, matches func(*bpmn.Element) bool) *observedInstance {
+	for i != nil && !matches(i.el) {
+		i = g.run.instances[i.scope]
+	}
+	return i
+}
+
 func (g *commandGenerator) next() string {
 	g.options = g.options[:0]
 	keys := sortedKeys(g.run.instances)
@@ -245,10 +260,9 @@ func (g *commandGenerator) next() string {
 		g.add(40, g.create())
 	}
 	g.add(1, g.pick(g.create(), "conditionals"+g.pick(` {"x":1}`, ` {"x":0}`)))
-	g.add(4, "advance ", g.pick("5s", "10s", "10s", "30s"))
-	g.add(6, "publish ", g.pick("m1", "m2", "m3"), g.pick(" key=a", " key=a", " key=a", " key=b"),
-		g.pick("", " ttl=10s", " ttl=1h", " ttl=1h id=1"), g.variables())
-	g.add(3, "signal ", g.pick("s1", "s1", "s2", "s2", "begin"), g.variables())
+	g.add(1, g.advance())
+	g.add(2, g.publish(g.pick("m1", "m2", "m3")))
+	g.add(1, "signal ", g.pick("s1", "s2", "begin"), g.variables())
 	for _, key := range keys {
 		g.addCommandsFor(g.run.instances[key])
 	}
@@ -256,23 +270,31 @@ func (g *commandGenerator) next() string {
 }
 
 func (g *commandGenerator) addCommandsFor(i *observedInstance) {
-	label := g.run.labels[i.key]
+	label, events := g.run.labels[i.key], engine.CatchEvents(i.el)
 	set := "set " + label + g.pick("", "", " local") +
 		g.pick(` {"x":1}`, ` {"x":0}`, ` {"y":2}`, ` {"x":2,"y":1}`, ` {"z":1,"k":"a"}`, ` {"all":[0,0,0]}`)
 	g.add(1, set)
 	switch {
 	case i.State == engine.StateSuspended:
-		g.add(6, "resume ", label)
+		g.add(4, "resume ", label)
 		g.add(1, g.pick("suspend ", "cancel ", "resume "), label)
 	case i.el.Type == bpmn.ProcessType:
 		g.add(1, g.pick("suspend ", "suspend ", "suspend ", "resume ", "cancel "), label)
-	case i.el.Called != nil:
-		process := i
-		for process.el.Type != bpmn.ProcessType {
-			process = g.run.instances[process.scope]
+	case i.el.Called != nil || len(events) > 1:
+		if p := g.enclosing(i, func(el *bpmn.Element) bool { return el.Scope == nil }); p.State != engine.StateSuspended {
+			g.add(6, "suspend ", g.run.labels[p.key])
 		}
-		if process.State != engine.StateSuspended {
-			g.add(3, "suspend ", g.run.labels[process.key])
+	}
+	for _, event := range events {
+		switch event.Event {
+		case bpmn.TimerEvent:
+			g.add(3, g.advance())
+		case bpmn.MessageEvent:
+			g.add(4, g.publish(event.Message.Name))
+		case bpmn.SignalEvent:
+			g.add(3, "signal ", event.Signal.Name.Source, g.variables())
+		case bpmn.ConditionalEvent:
+			g.add(2, set)
 		}
 	}
 	activities := ""
@@ -315,8 +337,10 @@ func (g *commandGenerator) addJobCommands(i *observedInstance, label, activities
 	g.add(12, "complete ", label, result)
 	g.add(1, "fail ", label, g.pick(" retries=0", " retries=1"), g.variables())
 	weight := 1
-	if i.el.Job != nil {
-		weight = 3
+	if i.el.Job != nil && g.enclosing(i, func(el *bpmn.Element) bool {
+		return slices.ContainsFunc(engine.CatchEvents(el), func(event *bpmn.Element) bool { return event.Error != nil })
+	}) != nil {
+		weight = 8
 	}
-	g.add(weight, "throw ", label, g.pick(" code=E1", " code=E2"), g.variables())
+	g.add(weight, "throw ", label, g.pick(" code=E1", " code=E1", " code=E2"), g.variables())
 }

@@ -96,6 +96,7 @@ func (s *search) tryChoices(w *world, n int, action func(*world)) bool {
 		next := w.clone()
 		next.choices = choices
 		action(next)
+		next.evaluateConditions()
 		if choices = next.choices; next.mismatch != "" {
 			s.note(next, n, 0, next.mismatch)
 		} else if s.run(next, n) {

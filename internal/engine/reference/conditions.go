@@ -6,27 +6,20 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 )
 
-// evaluateNewConditions evaluates the conditional events to which an instance has just subscribed.
-func (w *world) evaluateNewConditions(i *instance) {
-	for n := range i.subscriptions {
-		if s := &i.subscriptions[n]; s.event.Condition != nil {
-			s.isConditionNew = false
-			w.evaluateCondition(i, s)
-		}
-	}
-}
-
-// evaluateConditions evaluates, top-down and once each, the conditional events that an update affects. Tutti: a
-// condition is affected by the visible variables that it reads.
-func (w *world) evaluateConditions(changes []change) {
+// evaluateConditions follows every command and step, whose changes count as one update. It evaluates, top-down and once
+// each, the new conditional events and those that the update affects. Tutti: a condition is affected by the visible
+// variables that it reads.
+func (w *world) evaluateConditions() {
 	for _, i := range w.instances {
 		for n := range i.subscriptions {
 			s := &i.subscriptions[n]
-			if c := s.event.Condition; c != nil && !s.isConditionNew && slices.ContainsFunc(changes, affects(i, c)) {
+			if c := s.event.Condition; c != nil && (s.isConditionNew || slices.ContainsFunc(w.changes, affects(i, c))) {
+				s.isConditionNew = false
 				w.evaluateCondition(i, s)
 			}
 		}
 	}
+	w.changes = nil
 }
 
 func affects(i *instance, condition *bpmn.Condition) func(change) bool {

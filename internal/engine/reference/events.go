@@ -12,7 +12,7 @@ type subscription struct {
 	correlationKey   string
 	due, interval    int64 // of a timer
 	repetitions      int   // of a timer: how often it still fires
-	isConditionNew   bool  // the instance is still being activated
+	isConditionNew   bool  // it has not been evaluated yet
 	isConditionStale bool  // its variables changed during a suspension
 	isResumed        bool  // it was open during a suspension, and the instance has not caught up yet
 }
@@ -64,9 +64,13 @@ func (w *world) subscribe(i *instance) bool {
 	return true
 }
 
+func (i *instance) isSubscribed(event *bpmn.Element) bool {
+	return slices.ContainsFunc(i.subscriptions, func(s subscription) bool { return s.event == event })
+}
+
 // trigger lets an event occur, unless its subscription has been closed in the meantime.
 func (w *world) trigger(i *instance, event *bpmn.Element, variables Variables) {
-	if !slices.ContainsFunc(i.subscriptions, func(s subscription) bool { return s.event == event }) {
+	if !i.isSubscribed(event) {
 		return
 	}
 	switch {

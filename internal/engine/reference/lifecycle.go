@@ -111,7 +111,6 @@ func (w *world) begin(i *instance) {
 		i.phase, i.subscriptions, i.result = activating, nil, nil
 		i.raise(valueError, activate)
 	}
-	w.evaluateNewConditions(i)
 }
 
 // finishSoon finishes an element that does not wait. Its events and concurrent writes can come first.
@@ -184,9 +183,11 @@ func (w *world) leave(i *instance) {
 	case i.isProcess():
 		scope.result, scope.returned = i.written, i.variables // Tutti: it returns only what it wrote
 	case el.Type == bpmn.StartEvent:
-		if ok = w.subscribe(scope); ok {
-			w.evaluateNewConditions(scope)
+		if i.retry == leave && !w.applyInputs(scope) { // Tutti: the retry belongs to the activation of the scope
+			i.raise(mappingError, leave)
+			return
 		}
+		ok = w.subscribe(scope)
 	case scope.el.Loop != nil:
 		ok = w.leaveIteration(i)
 	case scope.el.AdHoc != nil:

@@ -14,8 +14,12 @@ type message struct {
 	receivers                []*bpmn.Process // each process receives a message once
 }
 
-func (m *message) isAvailable(p *bpmn.Process, now int64) bool {
-	return now < m.expires && !slices.Contains(m.receivers, p)
+func (m *message) addReceiver(p *bpmn.Process) { m.receivers = append(slices.Clip(m.receivers), p) }
+
+// isAvailable reports whether the message at index n is buffered, and is neither delivered nor on its way to a process.
+func (w *world) isAvailable(n int, p *bpmn.Process) bool {
+	return w.now < w.messages[n].expires && !slices.Contains(w.messages[n].receivers, p) &&
+		!slices.ContainsFunc(w.steps, func(s step) bool { return s.message == n+1 && s.el.Process == p })
 }
 
 func (m *message) matches(s subscription) bool {
@@ -35,16 +39,16 @@ func (w *world) publish(m message) bool {
 		for _, i := range w.instances {
 			for _, s := range i.subscriptions {
 				if i.el.Process == p && m.matches(s) && !i.process().suspended {
-					receivers = append(receivers, step{action: trigger, at: i, el: s.event, result: m.variables})
+					receivers = append(receivers, step{action: trigger, at: i, el: s.event, result: m.variables,
+						message: len(w.messages) + 1})
 				}
 			}
 		}
-		if start, ok := w.startByMessage(p, &m); ok && len(receivers) == 0 {
-			receivers = append(receivers, start)
-		}
 		if len(receivers) > 0 {
-			m.receivers = append(m.receivers, p)
 			w.schedule(receivers[w.choose(len(receivers))])
+		} else if start, ok := w.startByMessage(p, &m); ok {
+			m.addReceiver(p)
+			w.schedule(start)
 		}
 	}
 	w.messages = append(w.messages, m)
@@ -75,10 +79,10 @@ func (w *world) bufferedStartMoves() (moves []func()) {
 		var keys []string
 		for n := range w.messages {
 			m := &w.messages[n]
-			if start, ok := w.startByMessage(p, m); ok && m.isAvailable(p, w.now) && !slices.Contains(keys, m.correlationKey) {
+			if start, ok := w.startByMessage(p, m); ok && w.isAvailable(n, p) && !slices.Contains(keys, m.correlationKey) {
 				keys = append(keys, m.correlationKey)
 				moves = append(moves, func() {
-					m.receivers = append(slices.Clip(m.receivers), p)
+					m.addReceiver(p)
 					w.schedule(start)
 				})
 			}
@@ -91,9 +95,9 @@ func (w *world) bufferedStartMoves() (moves []func()) {
 func (w *world) firstBufferedMessage(i *instance) []delivery {
 	for n := range w.messages {
 		m := &w.messages[n]
-		if s := slices.IndexFunc(i.subscriptions, m.matches); s >= 0 && m.isAvailable(i.el.Process, w.now) {
+		if s := slices.IndexFunc(i.subscriptions, m.matches); s >= 0 && w.isAvailable(n, i.el.Process) {
 			return []delivery{{i, m.published, i.subscriptions[s].isResumed, func() {
-				m.receivers = append(slices.Clip(m.receivers), i.el.Process)
+				m.addReceiver(i.el.Process)
 				w.trigger(i, i.subscriptions[s].event, m.variables)
 			}}}
 		}

@@ -35,11 +35,11 @@ func (w *world) after(text string) int64 {
 
 func (s *subscription) isDue(now int64) bool { return s.repetitions > 0 && s.due <= now }
 
-// reschedule counts one firing of a timer. Tutti: an overdue cycle fires once.
+// reschedule counts one firing of a timer. Tutti: an overdue cycle fires once, and keeps its rhythm.
 func (s *subscription) reschedule(now int64) {
 	s.repetitions--
-	if s.due += s.interval; s.due <= now {
-		s.due = now + s.interval
+	for s.repetitions > 0 && s.due <= now {
+		s.due += s.interval
 	}
 }
 

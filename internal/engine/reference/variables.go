@@ -68,9 +68,8 @@ type change struct {
 	isNew bool
 }
 
-// write writes variables as one update, each to the scope that owner returns.
+// write writes each variable to the scope that owner returns.
 func (w *world) write(variables Variables, owner func(name string) *instance) {
-	var changes []change
 	for name, value := range variables {
 		scope := owner(name)
 		if scope.isProcess() {
@@ -78,10 +77,9 @@ func (w *world) write(variables Variables, owner func(name string) *instance) {
 		}
 		if old, exists := scope.variables[name]; old != value {
 			scope.variables = merge(scope.variables, Variables{name: value})
-			changes = append(changes, change{scope, name, !exists})
+			w.changes = append(w.changes, change{scope, name, !exists})
 		}
 	}
-	w.evaluateConditions(changes)
 }
 
 func (w *world) setLocal(i *instance, variables Variables) {

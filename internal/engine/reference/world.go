@@ -17,6 +17,7 @@ type world struct {
 	steps       []step      // the pending steps, which may run in any order
 	messages    []message   // in the order of publication
 	startTimers []subscription
+	changes     []change // by the current command or step
 
 	trace    []Event // the engine's events that are not yet matched
 	mismatch string  // why this attempt has failed
@@ -98,6 +99,7 @@ type step struct {
 	result   Variables
 	thrower  *instance
 	startKey string
+	message  int // of a trigger: the number of the message that it delivers, from 1
 }
 
 func newWorld(processes []*bpmn.Process, now int64) *world {
@@ -161,6 +163,9 @@ func (w *world) perform(s step) {
 	case iterate:
 		w.iterate(s.at)
 	case trigger, triggerEscalation, triggerCondition:
+		if s.at.isSubscribed(s.el) && s.message > 0 {
+			w.messages[s.message-1].addReceiver(s.el.Process)
+		}
 		w.trigger(s.at, s.el, s.result)
 	case send:
 		if s.el.Signal != nil {
