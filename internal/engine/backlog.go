@@ -70,7 +70,7 @@ func (bs *backlogs) releaseOldest(key int64) {
 	})
 }
 
-// releaseAll releases the deliveries of a resumption that cannot continue, because its root process instance is stopped.
+// releaseAll releases the deliveries of a resumption that cannot continue because its root process instance is stopped.
 // They are then rejected, so that other instances can receive the messages.
 func (bs *backlogs) releaseAll(key int64) {
 	bs.tx.State.Suspensions.EachStep(key, func(id state.DeferredID, step []byte) bool {

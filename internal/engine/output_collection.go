@@ -81,7 +81,7 @@ func (vs *Variables) MergeOutputs(body *Node) *Failure {
 	return nil
 }
 
-// noteOverwrittenOutput marks a multi-instance body if value replaces its output collection and cannot hold all results.
+// noteOverwrittenOutput marks a multi-instance body if value replaces its output collection and is too short.
 func (vs *Variables) noteOverwrittenOutput(body *Node, name string, value []byte) {
 	if body.Element.Loop != nil && name == body.Element.Loop.OutputCollection {
 		items, _ := feel.TrustedJSON(value).AsList()

@@ -11,7 +11,7 @@ import (
 // Listeners have no ids, so a migration identifies them by their job type as it is written in the model. A running
 // listener finishes. Then the target's listeners that have not started run in their order, wherever they were inserted.
 
-// partitionByType splits the target's listeners into those that correspond to one of the started job types and the rest.
+// partitionByType splits the target's listeners into those that match one of the started job types and the rest.
 func partitionByType[L any](listeners []L, typeOf func(L) string, startedTypes []string) (started, rest []L) {
 	for _, l := range listeners {
 		if at := slices.Index(startedTypes, typeOf(l)); at >= 0 {
