@@ -26,10 +26,17 @@ func startEventSubProcess(tx *Tx, scope *Node, start *bpmn.Element, vars []byte)
 	scope.Instance.Triggered, scope.Instance.Payload = element+1, vars
 	tx.Instances.MarkDirty(scope.Instance)
 	tx.Jobs.Cancel(scope) // the job of an ad-hoc sub-process
-	tx.Subscriptions.CloseMatching(scope, startsEventSubProcess)
 	tx.Lifecycle.drainScope(scope, 0)
 	if scope.Instance.Tokens == 0 {
 		tx.Lifecycle.startInterruption(scope)
+	}
+}
+
+// closeEventSubProcesses unsubscribes a scope that can no longer start an event sub-process. An open subscription would
+// take messages that another instance should get first.
+func closeEventSubProcesses(tx *Tx, scope *Node) {
+	if len(scope.Element.EventSubProcesses) > 0 {
+		tx.Subscriptions.CloseMatching(scope, startsEventSubProcess)
 	}
 }
 

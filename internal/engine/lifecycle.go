@@ -136,6 +136,7 @@ func (lc *Lifecycle) awaitsTermination(n *Node) bool {
 
 // complete runs the stages that follow the work of n.
 func (lc *Lifecycle) complete(n *Node) {
+	closeEventSubProcesses(lc.tx, n)
 	lc.enterStage(n, state.Outputs)
 	lc.run(n)
 }

@@ -135,6 +135,7 @@ func (lc *Lifecycle) startInterruption(scope *Node) {
 // interrupting event sub-process.
 func (lc *Lifecycle) drainScope(scope *Node, except int64) {
 	scope.Instance.Draining, scope.Instance.Joining = true, 0
+	closeEventSubProcesses(lc.tx, scope)
 	lc.dropJoins(scope)
 	lc.tx.Instances.MarkDirty(scope.Instance)
 	lc.terminateChildren(scope, 0, except)

@@ -91,16 +91,18 @@ func (w *world) bufferedStartMoves() (moves []func()) {
 	return moves
 }
 
-// firstBufferedMessage returns the delivery of the oldest buffered message that an instance waits for.
-func (w *world) firstBufferedMessage(i *instance) []delivery {
-	for n := range w.messages {
+// firstBufferedMessage returns the possible deliveries of the oldest buffered message that an instance waits for.
+func (w *world) firstBufferedMessage(i *instance) (deliveries []delivery) {
+	for n := 0; n < len(w.messages) && deliveries == nil; n++ {
 		m := &w.messages[n]
-		if s := slices.IndexFunc(i.subscriptions, m.matches); s >= 0 && w.isAvailable(n, i.el.Process) {
-			return []delivery{{i, m.published, i.subscriptions[s].isResumed, func() {
-				m.addReceiver(i.el.Process)
-				w.trigger(i, i.subscriptions[s].event, m.variables)
-			}}}
+		for _, s := range i.subscriptions {
+			if m.matches(s) && w.isAvailable(n, i.el.Process) {
+				deliveries = append(deliveries, delivery{i, m.published, s.isResumed, func() {
+					m.addReceiver(i.el.Process)
+					w.trigger(i, s.event, m.variables)
+				}})
+			}
 		}
 	}
-	return nil
+	return deliveries
 }
