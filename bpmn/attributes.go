@@ -49,6 +49,9 @@ func (pb *processBuilder) readAttributes(e *Element, n *node) {
 		pb.readAdHoc(e, n)
 	}
 	pb.warnIgnoredMappings(e, n)
+	if err := e.CheckWebhook(); err != nil {
+		pb.doc.warnings.addf(n, "%v; until then it responds with 500", err)
+	}
 }
 
 func (pb *processBuilder) readProcessAttributes(n *node) {

@@ -22,7 +22,9 @@ func TestWarnings(t *testing.T) {
 		`<zeebe:ioMaping><zeebe:input/></zeebe:ioMaping>`: "zeebe:ioMaping: the extension is unknown",
 		`<zeebe:input source="=1" target="a"/>`:           "move it into <ioMapping>",
 		`<zeebe:taskDefinition type="a"/>`:                "zeebe:taskDefinition: the extension has no effect on this element",
-		`<camunda:formData/>`:                             "Camunda 7 extension 'formData'",
+		`<zeebe:properties><zeebe:property name="inbound.type" value="io.camunda:webhook:1"/>
+		<zeebe:property name="synchronousResponse" value="true"/></zeebe:properties>`: "the property synchronousResponse",
+		`<camunda:formData/>`: "Camunda 7 extension 'formData'",
 	} {
 		d, err := parseWithNamespaces(`camunda:diagramRelationId="1"`,
 			`<userTask id="t"><extensionElements>`+extension+`</extensionElements></userTask>`)

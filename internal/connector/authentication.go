@@ -34,8 +34,8 @@ var errUnauthorized = errors.New("missing or invalid credentials")
 // authenticate checks the request's signature and credentials. Errors other than errUnauthorized are not the caller's
 // fault.
 func (h *webhook) authenticate(ctx context.Context, c *webhookRequest, secrets *secretResolver) error {
-	if err := h.checkProperties(); err != nil {
-		return err
+	if h.unsupported != nil {
+		return fmt.Errorf("%s: %w", h, h.unsupported)
 	}
 	if h.properties["inbound.shouldValidateHmac"] == "enabled" {
 		if err := h.checkSignature(c, secrets); err != nil {
@@ -107,7 +107,7 @@ func (h *webhook) checkAPIKey(c *webhookRequest, secrets *secretResolver) error 
 	return nil
 }
 
-// checkToken verifies the request's bearer token and its required permissions.
+// checkToken verifies the request's bearer token, with its issuer, audience and required permissions.
 func (h *webhook) checkToken(ctx context.Context, c *webhookRequest, secrets *secretResolver) error {
 	scheme, token, _ := strings.Cut(c.http.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") {
@@ -121,15 +121,21 @@ func (h *webhook) checkToken(ctx context.Context, c *webhookRequest, secrets *se
 	if err != nil {
 		return errUnauthorized
 	}
-	needed, err := h.value(secrets, feel.VariablesOf(feel.NewContext()), "inbound.auth.jwt.requiredPermissions")
-	if err != nil {
-		return err
-	}
 	text, err := json.Marshal(claims)
 	if err != nil {
 		return err
 	}
 	jwt := feel.TrustedJSON(text)
+	if err := h.checkClaim(secrets, entry(jwt, "iss"), "inbound.auth.jwt.issuer"); err != nil {
+		return err
+	}
+	if err := h.checkClaim(secrets, entry(jwt, "aud"), "inbound.auth.jwt.audience"); err != nil {
+		return err
+	}
+	needed, err := h.value(secrets, feel.VariablesOf(feel.NewContext()), "inbound.auth.jwt.requiredPermissions")
+	if err != nil {
+		return err
+	}
 	existing, err := h.value(secrets, feel.VariablesOf(jwt.With("jwt", jwt)), "inbound.auth.jwt.permissionsExpression")
 	if err != nil {
 		return errUnauthorized
@@ -139,6 +145,21 @@ func (h *webhook) checkToken(ctx context.Context, c *webhookRequest, secrets *se
 		if !slices.Contains(has, role) {
 			return errUnauthorized
 		}
+	}
+	return nil
+}
+
+// checkClaim verifies that a claim, which may be a list, has one of the values of a property, if that property is set.
+func (h *webhook) checkClaim(secrets *secretResolver, claim feel.Value, property string) error {
+	if h.properties[property] == "" {
+		return nil
+	}
+	expected, err := h.value(secrets, feel.VariablesOf(feel.NewContext()), property)
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(toStrings(claim), func(v string) bool { return slices.Contains(toStrings(expected), v) }) {
+		return errUnauthorized
 	}
 	return nil
 }

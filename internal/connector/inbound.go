@@ -226,12 +226,18 @@ func (c *webhookRequest) signedPayloads(scopes []string) (all [][]byte) {
 	}
 	for _, scheme := range []string{"https://", "http://"} {
 		text := scheme + c.http.Host + c.http.URL.EscapedPath()
-		switch signsBody := slices.Contains(scopes, "body"); {
-		case signsBody && c.http.Method == http.MethodGet, !signsBody && slices.Contains(scopes, "parameters"):
-			if text += "?" + c.http.URL.RawQuery; c.http.URL.RawQuery == "" {
-				all = append(all, []byte(strings.TrimSuffix(text, "?")))
+		signsBody, isGet := slices.Contains(scopes, "body"), c.http.Method == http.MethodGet
+		if slices.Contains(scopes, "parameters") || signsBody && isGet {
+			if c.http.URL.RawQuery != "" {
+				text += "?" + c.http.URL.RawQuery
+			} else if !signsBody || isGet {
+				all = append(all, []byte(text+"?"))
 			}
-		case signsBody:
+		}
+		if signsBody && isGet && len(c.body) > 0 {
+			return nil // the sender signs only the query of a GET request, so the body would be unsigned
+		}
+		if signsBody {
 			if len(c.body) > 0 {
 				all = append(all, append([]byte(text), c.body...))
 			}

@@ -147,13 +147,13 @@ func TestWebhookAuthentication(t *testing.T) {
 	provider := serve(t, func(w http.ResponseWriter, _ *http.Request) {
 		_ = json.NewEncoder(w).Encode(jose.JSONWebKeySet{Keys: []jose.JSONWebKey{{Key: key.Public(), KeyID: "1"}}})
 	})
-	token := func(roles string, life time.Duration) string {
+	tokenWith := func(claims, roles string, life time.Duration) string {
 		signer, err := jose.NewSigner(jose.SigningKey{Algorithm: jose.RS256, Key: jose.JSONWebKey{Key: key, KeyID: "1"}}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		signed, err := signer.Sign(fmt.Appendf(nil, `{"iss":"x","sub":"shop","exp":%d,"roles":[%q]}`,
-			time.Now().Add(life).Unix(), roles))
+		signed, err := signer.Sign(fmt.Appendf(nil, `{%s,"sub":"shop","exp":%d,"roles":[%q]}`,
+			claims, time.Now().Add(life).Unix(), roles))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -163,6 +163,8 @@ func TestWebhookAuthentication(t *testing.T) {
 		}
 		return "Bearer " + text
 	}
+	token := func(roles string, life time.Duration) string { return tokenWith(`"iss":"x"`, roles, life) }
+	from := func(claims string) string { return tokenWith(claims, "", time.Hour) }
 	sign := func(secret, text string) string {
 		mac := hmac.New(sha256.New, []byte(secret))
 		mac.Write([]byte(text))
@@ -192,8 +194,14 @@ func TestWebhookAuthentication(t *testing.T) {
 		"url signature": {signed + `inbound.hmacScopes = =["url", "parameters"]`, "X-Signature",
 			[]string{sign("k-4711", o.at+"url%20signature?a=1")}, []string{sign("k-4711", "{}")}},
 		"upper-case scopes": {signed + `inbound.hmacScopes = =["URL", "PARAMETERS", "BODY"]`, "X-Signature",
-			[]string{sign("k-4711", o.at+"upper-case%20scopes{}")},
-			[]string{sign("k-4711", "{}"), sign("k-4711", o.at+"upper-case%20scopes?a=1")}},
+			[]string{sign("k-4711", o.at+"upper-case%20scopes?a=1{}")},
+			[]string{sign("k-4711", "{}"), sign("k-4711", o.at+"upper-case%20scopes{}")}},
+		"defaults of templates": {signed + "inbound.hmacTolerance = PT5M\ninbound.authorizationType = none", "X-Signature",
+			[]string{sign("k-4711", "{}")}, []string{""}},
+		"issuer and audience": {"inbound.auth.type = JWT\ninbound.auth.jwt.jwkUrl = " + provider.URL +
+			"\ninbound.auth.jwt.issuer = x\ninbound.auth.jwt.audience = orders", "Authorization",
+			[]string{from(`"iss":"x","aud":"orders"`), from(`"iss":"x","aud":["other","orders"]`)},
+			[]string{from(`"iss":"y","aud":"orders"`), from(`"iss":"x","aud":"other"`), from(`"iss":"x"`)}},
 		"token": {"inbound.auth.type = JWT\ninbound.auth.jwt.jwkUrl = " + provider.URL +
 			"\ninbound.auth.jwt.permissionsExpression = =roles\ninbound.auth.jwt.requiredPermissions = =[\"sell\"]",
 			"Authorization",
@@ -287,11 +295,23 @@ func TestHostileRequests(t *testing.T) {
 	}
 }
 
+func TestSignedGetRequestCannotCarryABody(t *testing.T) {
+	w := open(t, nil)
+	o := w.webhookClient(t)
+	w.deployWebhook("order", "inbound.context = order\ninbound.shouldValidateHmac = enabled\ninbound.hmacSecret = s\n"+
+		"inbound.hmacHeader = X-Signature\ninbound.hmacAlgorithm = sha_256\ninbound.hmacScopes = =[\"URL\", \"BODY\"]")
+	mac := hmac.New(sha256.New, []byte("s"))
+	mac.Write([]byte(o.at + "order?a=1"))
+	signature := hex.EncodeToString(mac.Sum(nil))
+	o.expect("GET order?a=1", `{"forged":true}`, "401", "X-Signature", signature)
+	o.expect("GET order?a=1", "", "200", "X-Signature", signature)
+}
+
 func TestWebhookWithUnsupportedSettingTriggersNothing(t *testing.T) {
 	var log bytes.Buffer
 	w := open(t, func(o *connector.Options) { o.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
 	for name, lines := range map[string]string{
-		"inbound.auth.jwt.audience":  "inbound.auth.jwt.audience = shop",
+		"inbound.authorizationType":  "inbound.authorizationType = jwt",
 		"inbound.shouldValidateHmac": "inbound.shouldValidateHmac = true",
 		"synchronousResponse":        "synchronousResponse = true",
 		"inbound.hmacScopes": "inbound.shouldValidateHmac = enabled\ninbound.hmacSecret = s\ninbound.hmacHeader = X\n" +

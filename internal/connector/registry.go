@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/client"
 )
 
@@ -134,7 +135,7 @@ func (w *webhookRegistry) loadDefinition(
 	if err != nil {
 		return nil, err
 	}
-	if source, _ := text.Get(); !strings.Contains(string(source), webhookType) {
+	if source, _ := text.Get(); !strings.Contains(string(source), bpmn.WebhookType) {
 		return nil, nil
 	}
 	p, err := readModel(ctx, w.cluster, definition.ProcessDefinitionKey, definition.ProcessDefinitionID)

@@ -2,9 +2,7 @@ package connector
 
 import (
 	"fmt"
-	"maps"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
@@ -13,15 +11,13 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 )
 
-// webhookType is the inbound.type property of webhook elements.
-const webhookType = "io.camunda:webhook:1"
-
 // webhook is a start event or message event that HTTP requests trigger.
 type webhook struct {
 	process             client.ProcessDefinitionResult
 	element             string
 	path                string // below /inbound/
 	properties          map[string]string
+	unsupported         error         // the reason why every request is refused, or nil
 	message             *bpmn.Message // nil for a none start event
 	needsCorrelationKey bool
 	tokens              *oidc.Provider // verifies JWTs; nil for other authentication types
@@ -37,9 +33,10 @@ func webhooksOf(
 			h.properties[property.Name] = strings.TrimSpace(property.Value)
 		}
 		h.path = strings.Trim(h.properties["inbound.context"], "/")
-		if h.properties["inbound.type"] != webhookType || h.path == "" || el.Message == nil && el != p.NoneStart {
+		if h.properties["inbound.type"] != bpmn.WebhookType || h.path == "" || el.Message == nil && el != p.NoneStart {
 			continue
 		}
+		h.unsupported = el.CheckWebhook()
 		h.needsCorrelationKey = el.Message != nil && !el.Message.CorrelationKey.IsZero()
 		if address := h.properties["inbound.auth.jwt.jwkUrl"]; h.properties["inbound.auth.type"] == authJWT {
 			if h.tokens, err = oidc.New(oidc.Config{KeysURL: address, AnyIssuer: true, HTTP: keys}); err != nil {
@@ -49,30 +46,6 @@ func webhooksOf(
 		all = append(all, h)
 	}
 	return all, nil
-}
-
-// inboundProperties lists the supported properties that begin with "inbound.", without that prefix.
-var inboundProperties = strings.Fields(`type subtype context method activationCondition correlationKeyExpression
-	messageIdExpression responseExpression responseBodyExpression verificationExpression shouldValidateHmac hmacSecret
-	hmacHeader hmacAlgorithm hmacScopes auth.type auth.username auth.password auth.apiKey auth.apiKeyLocator
-	auth.jwt.jwkUrl auth.jwt.requiredPermissions auth.jwt.permissionsExpression`)
-
-// checkProperties returns an error for a setting that is not supported. Ignoring it could admit a caller that the
-// model excludes.
-func (h *webhook) checkProperties() error {
-	for _, name := range slices.Sorted(maps.Keys(h.properties)) {
-		value := h.properties[name]
-		setting, isInbound := strings.CutPrefix(name, "inbound.")
-		switch {
-		case value == "":
-		case isInbound && !slices.Contains(inboundProperties, setting),
-			name == "synchronousResponse" && strings.TrimPrefix(value, "=") != "false":
-			return fmt.Errorf("%s has the property %s, which is not supported: remove it", h, name)
-		case name == "inbound.shouldValidateHmac" && value != "enabled" && value != "disabled":
-			return fmt.Errorf("the property %s of %s is %q; expected enabled or disabled", name, h, value)
-		}
-	}
-	return nil
 }
 
 // String describes the webhook for error messages.

@@ -1,0 +1,49 @@
+package bpmn
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// WebhookType is the value of the property inbound.type of an element that HTTP requests trigger.
+const WebhookType = "io.camunda:webhook:1"
+
+// webhookProperties lists the supported properties that begin with "inbound.", without that prefix. The element
+// template always writes hmacTolerance; like hmacTimestampHeader, it applies only to the unsupported scope TIMESTAMP.
+var webhookProperties = strings.Fields(`type subtype context method activationCondition correlationKeyExpression
+	messageIdExpression responseExpression responseBodyExpression verificationExpression shouldValidateHmac hmacSecret
+	hmacHeader hmacAlgorithm hmacScopes hmacTolerance hmacTimestampHeader auth.type auth.username auth.password
+	auth.apiKey auth.apiKeyLocator auth.jwt.jwkUrl auth.jwt.issuer auth.jwt.audience auth.jwt.requiredPermissions
+	auth.jwt.permissionsExpression`)
+
+// CheckWebhook returns an error if e is a webhook with a setting that Tutti's webhook connector does not support. The
+// connector refuses such a webhook, because ignoring the setting could admit a caller that the model excludes.
+func (e *Element) CheckWebhook() error {
+	isWebhook := func(p Property) bool { return p.Name == "inbound.type" && strings.TrimSpace(p.Value) == WebhookType }
+	if !slices.ContainsFunc(e.Properties, isWebhook) {
+		return nil
+	}
+	for _, p := range e.Properties {
+		if value := strings.TrimSpace(p.Value); value != "" && !isSupportedWebhookSetting(p.Name, value) {
+			return fmt.Errorf("the webhook connector does not support the property %s with this value: change or remove it",
+				clip(p.Name))
+		}
+	}
+	return nil
+}
+
+func isSupportedWebhookSetting(name, value string) bool {
+	switch name {
+	case "synchronousResponse":
+		return strings.TrimPrefix(value, "=") == "false"
+	case "inbound.shouldValidateHmac":
+		return value == "enabled" || value == "disabled"
+	case "inbound.authorizationType": // of early templates
+		return strings.EqualFold(value, "none")
+	case "inbound.hmacScopes":
+		return !strings.Contains(strings.ToLower(value), `"timestamp"`)
+	}
+	setting, isInbound := strings.CutPrefix(name, "inbound.")
+	return !isInbound || slices.Contains(webhookProperties, setting)
+}
