@@ -23,7 +23,11 @@ const oldestSchemaVersion = 3
 
 // featureLevel is the newest level of stored formats and calls between nodes that this version supports. A version that
 // extends them increments it, and uses the additions only once the cluster's level has reached it.
-const featureLevel = 3
+const featureLevel = 4
+
+// oldestPeerLevel is the lowest feature level of a node that can run beside this version. Nodes of level 3 do not send
+// the replies with which buffered messages are ordered.
+const oldestPeerLevel = 4
 
 //go:embed schema.sql
 var schema string

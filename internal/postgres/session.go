@@ -143,6 +143,15 @@ func register(ctx context.Context, tx pgx.Tx, self database.Node, lease time.Dur
 				func() error { return checkReachable(self, other) })
 			return err
 		})
+	batch.Queue("SELECT host, version FROM tutti.node WHERE level < $1 AND expires_at > clock_timestamp()",
+		oldestPeerLevel).Query(func(rows pgx.Rows) error {
+		var host, version string
+		_, err := pgx.ForEachRow(rows, []any{&host, &version}, func() error {
+			return fmt.Errorf("its node on %s runs Tutti %s, which cannot run beside this version: "+
+				"stop all nodes of that version, and then start this one", host, version)
+		})
+		return err
+	})
 	batch.Queue(`INSERT INTO tutti.node (id, number, host, address, api, version, level, incarnation, expires_at)
 		SELECT $1, min(n), $2, $3, $4, $5, $6, tutti.incarnation(), clock_timestamp() + $7
 		FROM generate_series(0, (SELECT count(*) FROM tutti.node)) n WHERE n NOT IN (SELECT number FROM tutti.node)`,

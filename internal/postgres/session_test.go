@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 
@@ -37,6 +38,16 @@ func mustSucceed(t *testing.T, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+func TestNodeDoesNotJoinBesideAnIncompatibleOne(t *testing.T) {
+	old := joinTestNode(t, pgtest.URL(t))
+	_, err := old.db.general.Exec(t.Context(), "UPDATE tutti.node SET level = 3, version = 'v-old'")
+	mustSucceed(t, err)
+	_, err = old.db.Join(t.Context(), database.Node{ID: 1, Address: "new"}, 1, time.Hour)
+	if err == nil || !strings.Contains(err.Error(), "runs Tutti v-old, which cannot run beside this version") {
+		t.Errorf("joining returned %v", err)
 	}
 }
 
