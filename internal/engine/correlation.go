@@ -44,7 +44,7 @@ func (ss *Subscriptions) openWithNewKey(n *Node, s *state.ProcessSub) {
 	ss.tx.State.Subscriptions.PutProcessSub(s)
 	ss.Emit(n, s, "CREATED")
 	if s.Backlog != 0 {
-		ss.tx.backlogs.await(s.Backlog)
+		ss.tx.backlogs.expectReply(s.Backlog)
 	}
 	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &openSubscription{
 		state.MessageSub{
@@ -154,7 +154,8 @@ func (m *closeSubscription) Handle(tx *Tx, _ int32) {
 	if s == nil {
 		return
 	}
-	if s.Message != 0 { // an acceptance would have arrived before this message, so the instance will reject the delivery
+	// Inter-partition messages arrive in order, so the instance has not accepted a delivery that is still in flight.
+	if s.Message != 0 {
 		abandonDelivery(tx, s)
 		return
 	}

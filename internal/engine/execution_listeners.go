@@ -28,8 +28,8 @@ var listenerEvents = map[bpmn.ListenerEvent]string{
 
 const eventCancel = "CANCEL"
 
-// ListenerStage returns the stage in which the listeners of an event run.
-func ListenerStage(event bpmn.ListenerEvent) state.Stage {
+// listenerStage returns the stage in which the listeners of an event run.
+func listenerStage(event bpmn.ListenerEvent) state.Stage {
 	switch event {
 	case bpmn.ListenerEnd:
 		return state.EndListeners
@@ -37,6 +37,26 @@ func ListenerStage(event bpmn.ListenerEvent) state.Stage {
 		return state.Terminate
 	}
 	return state.StartListeners
+}
+
+// StageListeners returns the execution listeners of the current stage of n that had not started before a migration.
+func StageListeners(n *Node) (listeners []*bpmn.Listener) {
+	for i := range n.Element.Listeners {
+		if l := &n.Element.Listeners[i]; listenerStage(l.Event) == n.Instance.Stage {
+			listeners = append(listeners, l)
+		}
+	}
+	return WithoutTypes(listeners, func(l *bpmn.Listener) string { return l.Type.Source }, n.Instance.MigratedListeners)
+}
+
+// WithoutTypes removes one listener for each of the job types from listeners, and returns the shortened slice.
+func WithoutTypes[L any](listeners []L, typeOf func(L) string, types []string) []L {
+	for _, name := range types {
+		if at := slices.IndexFunc(listeners, func(l L) bool { return typeOf(l) == name }); at >= 0 {
+			listeners = slices.Delete(listeners, at, at+1)
+		}
+	}
+	return listeners
 }
 
 // runsCancelListeners reports whether i is a terminating process instance whose elements have all ended.
@@ -82,15 +102,8 @@ func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
 	if n.Instance.Job != 0 {
 		return true, nil
 	}
-	before := n.Instance.Listener
-	for i := range n.Element.Listeners {
-		l := &n.Element.Listeners[i]
-		if ListenerStage(l.Event) != n.Instance.Stage || slices.Contains(n.Instance.MigratedListeners, int32(i)) {
-			continue
-		}
-		if before--; before >= 0 {
-			continue
-		}
+	if listeners := StageListeners(n); int(n.Instance.Listener) < len(listeners) {
+		l := listeners[n.Instance.Listener]
 		j, f := tx.Jobs.prepare(n, &bpmn.Job{Type: l.Type, Retries: l.Retries, Headers: l.Headers})
 		if f != nil {
 			n.Instance.Listener, n.Instance.MigratedListeners = 0, nil

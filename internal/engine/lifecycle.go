@@ -131,7 +131,7 @@ func (lc *Lifecycle) canComplete(n *Node) bool {
 
 // awaitsTermination reports whether a scope around n is about to terminate it.
 func (lc *Lifecycle) awaitsTermination(n *Node) bool {
-	return n.Instance.Scope != 0 && lc.isInterrupted(lc.tx.Instances.Parent(n))
+	return n.Instance.Scope != 0 && lc.isInClosingScope(lc.tx.Instances.Parent(n))
 }
 
 // complete runs the stages that follow the work of n.

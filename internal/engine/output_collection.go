@@ -35,7 +35,7 @@ func bufferOutput(tx *Tx, body, n *Node) *Failure {
 	if int(body.Instance.BufferedOutputs) > int(body.Instance.Total)/tx.engine.tuning.OutputMerges ||
 		body.Model.watchesVariable(loop.OutputCollection, false) || body.Instance.OutputOverwritten {
 		if f = tx.Variables.MergeOutputs(body); f != nil {
-			dropBufferedOutputs(tx, body) // only this result, which the retry buffers again; it must not fail others
+			dropBufferedOutputs(tx, body) // the failed result must not fail other iterations; the retry buffers it again
 		}
 	}
 	return f

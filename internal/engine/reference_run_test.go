@@ -31,7 +31,7 @@ type referenceRun struct {
 	processes []*bpmn.Process
 	commands  []string // in the language of the rule files
 	exchanges []reference.Exchange
-	isEndless bool // the last command did not finish and has no exchange
+	isEndless bool // the last command did not finish
 
 	trace     []reference.Event
 	instances map[int64]*observedInstance // the active ones, and those that ended during the current command
@@ -139,7 +139,8 @@ func (r *referenceRun) execute(line string) (err error) {
 	x := reference.Exchange{Command: referenceCommand(name, a, r.keys[a.subject])}
 	defer func() {
 		if cause := recover(); cause == errEndless {
-			r.isEndless = true
+			r.isEndless, x.IsEndless, x.Trace = true, true, r.trace
+			r.exchanges = append(r.exchanges, x)
 		} else if cause != nil {
 			err = fmt.Errorf("the engine panicked: %v", cause)
 		}

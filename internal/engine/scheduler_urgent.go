@@ -4,7 +4,7 @@ import "slices"
 
 // An urgent step runs directly after the step or command that causes it, ahead of its owner's pending and queued steps.
 // Conditional events need this: in first-in, first-out order, a later step could change the variable again or complete
-// the activity before the condition is evaluated. So does the termination of a scope's content.
+// the activity before the condition is evaluated. Terminating the children of a scope is also urgent.
 
 // scheduleUrgent appends an urgent step of root. It is an ordinary step if root is stopped or being migrated, because
 // no step may run then.

@@ -13,9 +13,9 @@ import (
 const (
 	maxReleasedSteps = 4096 // deferred steps that one opReleaseDeferred schedules
 	maxInspectedRows = 4    // rows of queued steps that it reads to decide whether to yield
-	// maxOrderedReleases bounds how often a resumption yields to the steps that follow from those that it has released.
-	// Without it, an endless loop would keep the timers, messages and jobs of its instance deferred.
-	maxOrderedReleases = 1000
+	// maxOrderedReleases bounds how often a resumption yields to the steps and messages that follow from those that it
+	// has released. Without it, an endless loop or stream of messages would keep the instance's timers and jobs deferred.
+	maxOrderedReleases = 10_000
 )
 
 func (su *Suspensions) store(id state.DeferredID, s Step) {
@@ -128,6 +128,9 @@ func (su *Suspensions) releaseDeferred(s Step) {
 	}
 	su.tx.Scheduler.hops = 0 // a suspension is a wait state
 	isOrdered := s.At < maxOrderedReleases
+	if !isOrdered {
+		su.tx.State.Subscriptions.DeleteBacklog(s.Key)
+	}
 	switch {
 	case su.get(s.Key).DefersSteps:
 		su.put(s.Key, state.Suspension{})

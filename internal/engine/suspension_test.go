@@ -120,6 +120,26 @@ func TestSuspendingAnEndlessLoop(t *testing.T) {
 	}
 }
 
+func TestEndlessMessagesDoNotWithholdTheJobsOfAResumption(t *testing.T) {
+	tc := newTestCluster(1)
+	tc.skipChecks = true
+	deployText(t, tc, `start s -> service a type=work
+	boundary m on a message=m key="=1" non-interrupting -> end e message=m publish=1 ttl=PT1H`)
+	key := mustAccept(t, tc, &engine.CreateInstance{ProcessID: "p"}).(*engine.Created).Key
+	mustAccept(t, tc, &engine.SuspendInstance{Key: key})
+	for range 3 { // the subscription always finds another buffered message
+		mustAccept(t, tc, &engine.PublishMessage{Name: "m", CorrelationKey: "1", TimeToLive: 3_600_000})
+	}
+	tc.send(1, &engine.ResumeInstance{Key: key})
+	for range 200 {
+		tc.transact(tc.partition(1), (*engine.Tx).RunRound)
+		if tc.partition(1).state().Suspensions.Get(key) == nil {
+			return
+		}
+	}
+	t.Error("the resumption has not finished")
+}
+
 func TestResumptionAnnouncesJobs(t *testing.T) {
 	tc := newTestCluster(1)
 	deployText(t, tc, `start s -> service a type=work`)

@@ -29,7 +29,7 @@ func endlessLoopFailure(n *Node, limit int32) *Failure {
 // activate creates and runs an element instance in scope. Its token must already be counted there.
 func (lc *Lifecycle) activate(scope *Node, s Step) {
 	isOrphanedHandler := s.At != 0 && lc.tx.Instances.Get(s.At) == nil
-	if lc.isInterrupted(scope) || isOrphanedHandler {
+	if lc.isInClosingScope(scope) || isOrphanedHandler {
 		if s.At != 0 { // the throw event waits for this compensation handler
 			finishCompensationHandler(lc.tx, s.At)
 		}
@@ -65,7 +65,7 @@ func (lc *Lifecycle) activate(scope *Node, s Step) {
 
 // takeFlow moves the token on a sequence flow into the flow's target.
 func (lc *Lifecycle) takeFlow(scope *Node, s Step) {
-	if lc.isInterrupted(scope) {
+	if lc.isInClosingScope(scope) {
 		lc.consumeToken(scope)
 		return
 	}
@@ -211,9 +211,9 @@ func IsClosing(scope *Node) bool {
 	return scope.Instance.Stage == state.Terminate || scope.Instance.Draining
 }
 
-// isInterrupted reports whether n or a scope around it is closing. A termination reaches nested element instances only
+// isInClosingScope reports whether n or a scope around it is closing. A termination reaches nested element instances only
 // in later steps, and no token may advance meanwhile.
-func (lc *Lifecycle) isInterrupted(n *Node) bool {
+func (lc *Lifecycle) isInClosingScope(n *Node) bool {
 	for i := n.Instance; ; i = lc.tx.Instances.Get(i.Scope) {
 		if i.Stage == state.Terminate || i.Draining {
 			return true

@@ -29,6 +29,7 @@ func (m *plan) move(move *instanceMove) *engine.Node {
 	inst := move.n.Instance
 	collected := collectedOutput(m.tx, move.n)
 	m.moveCompensables(move)
+	moveExecutionListeners(move.n)
 	inst.Definition, inst.Element = m.to.Definition.Key, int32(move.target.Index)
 	tx.Instances.MarkDirty(inst)
 	n := &engine.Node{Instance: inst, Element: move.target, Model: m.to}
@@ -36,7 +37,6 @@ func (m *plan) move(move *instanceMove) *engine.Node {
 	if move.task != nil {
 		replaceJob(tx, n, move.task)
 	}
-	moveExecutionListeners(n, move.n.Element)
 	m.moveOwnedEntities(n, move.n.Element)
 	tx.Subscriptions.Open(n, move.newEvents)
 	tx.Records.EmitInstance(n, engine.StateActive)

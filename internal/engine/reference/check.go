@@ -18,6 +18,7 @@ type Exchange struct {
 	Rejected  bool
 	Trace     []Event
 	Instances map[int64]Instance // by key: the active instances, and those that ended during the command
+	IsEndless bool               // the engine did not become idle: Trace is only a prefix, and Instances is empty
 }
 
 // Event is the activation or completion of a process or element instance.
@@ -97,6 +98,9 @@ func (s *search) tryChoices(w *world, n int, action func(*world)) bool {
 		next.choices = choices
 		action(next)
 		next.evaluateConditions()
+		if s.exchanges[n].IsEndless && len(next.trace) == 0 {
+			return true
+		}
 		if choices = next.choices; next.mismatch != "" {
 			s.note(next, n, 0, next.mismatch)
 		} else if s.run(next, n) {

@@ -88,9 +88,9 @@ type Instance struct {
 	Secrets []secret.Binding
 	// OutputOverwritten is set while the output collection of a multi-instance body cannot hold all results.
 	OutputOverwritten bool
-	// MigratedListeners holds the indexes in the element's execution listeners of those that had started in the current
-	// stage before a migration. Listener does not count them.
-	MigratedListeners []int32
+	// MigratedListeners holds the job types of the execution listeners that had started in the current stage before a
+	// migration. Listener does not count them, and is -1 while the last of them runs.
+	MigratedListeners []string
 }
 
 // ScanState is the state of a scope's multi-step scan of inclusive joins. The numbers are stored.
@@ -147,7 +147,7 @@ func (i *Instance) Fields(c *codec.Codec) {
 	if c.Reading() || len(i.Secrets) > 0 || i.OutputOverwritten || len(i.MigratedListeners) > 0 {
 		codec.Slice(c, &i.Secrets, secretBindingFields)
 		c.Bool(&i.OutputOverwritten)
-		codec.Slice(c, &i.MigratedListeners, (*codec.Codec).Int32)
+		c.Strings(&i.MigratedListeners)
 	}
 }
 

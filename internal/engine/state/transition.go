@@ -16,6 +16,9 @@ type Transition struct {
 	Request   uint64          // request to respond to at the end; 0 if none
 	Corrected bool            // a listener has sent corrections
 	Audit     record.Audit    // entry of the command, without its outcome; zero if the command is not audited
+	// MigratedListeners holds the job types of the listeners that had started before a migration. Listeners omits them,
+	// and Finished is -1 while the last of them runs.
+	MigratedListeners []string
 }
 
 // TaskListener refers to a listener of the model or describes a global listener.
@@ -40,6 +43,7 @@ func (t *Transition) Fields(c *codec.Codec) {
 	c.Uint64(&t.Request)
 	c.Bool(&t.Corrected)
 	c.Nested(t.Audit.Fields)
+	c.Strings(&t.MigratedListeners)
 }
 
 // Transition returns the transition in progress for a user task, or nil.

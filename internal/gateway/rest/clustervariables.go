@@ -71,8 +71,8 @@ func (a *API) registerClusterVariables(h *contract.Handlers) {
 	}
 }
 
-// checkTenantExists returns a 404 problem if the tenant of s does not exist. It leaves a caller without access to s
-// to the command, which responds with 403 whether or not the tenant exists.
+// checkTenantExists returns a 404 problem if the tenant of s does not exist. It returns nil for a caller without access
+// to s; the command then responds with 403 whether or not the tenant exists.
 func (a *API) checkTenantExists(ctx context.Context, s identity.Subject) error {
 	ctx, cancel, err := a.awaitVisibility(ctx, a.cluster.WaitApplied) // another node may just have created the tenant
 	if err != nil {

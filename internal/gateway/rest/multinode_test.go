@@ -27,6 +27,7 @@ func TestModeAndExportingStatusApplyToAllNodes(t *testing.T) {
 		POST /exporting/pause -> 204`)
 	servers[1].runScript(`
 		GET /exporting -> 200 "PAUSED"
+		GET /cluster/v2/exporting -> 200 "PAUSED"
 		GET /cluster/v2/status -> 200 DEGRADED
 		POST /messages/publication {"name":"m","correlationKey":"a"} -> 503 RECOVERING
 		POST /messages/publication {"name":"m","correlationKey":"b"} -> 503 RECOVERING

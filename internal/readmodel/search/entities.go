@@ -30,7 +30,7 @@ var (
 		minusOneIfMissing(elementInstanceKeyField("elementInstanceKey")))
 )
 
-// minusOneIfMissing returns a key field whose missing value equals -1, as which the API shows it.
+// minusOneIfMissing returns a key field that matches -1 for a missing key, because the API shows it as -1.
 func minusOneIfMissing(plain *field) *field {
 	f := *plain
 	f.where = func(b *builder, c Condition) error {
