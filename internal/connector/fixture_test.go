@@ -17,7 +17,8 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-var secrets = secretstore.Map{"TOKEN": "hunter2 & co", "PATH": "a/b", "KEY": "k-4711", "QUOTED": `"\`}
+var secrets = secretstore.Map{"TOKEN": "hunter2 & co", "PATH": "a/b", "KEY": "k-4711", "QUOTED": `"\`,
+	"MIXED": `Top "Secret"`}
 
 // fixture is a test engine with a connector runtime.
 type fixture struct {

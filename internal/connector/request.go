@@ -42,7 +42,7 @@ func modelErrorf(format string, args ...any) error { return modelError{fmt.Error
 // methods maps the supported HTTP methods to whether they have a body.
 var methods = map[string]bool{"GET": false, "HEAD": false, "DELETE": false, "POST": true, "PUT": true, "PATCH": true}
 
-// parseRequest validates an element's inputs.
+// parseRequest validates an element's inputs. Errors keep the case of values, so that secrets can be redacted.
 func parseRequest(in feel.Value, load documentLoader) (*request, error) {
 	get := func(name string) feel.Value { return entry(in, name) }
 	r := &request{
@@ -56,7 +56,8 @@ func parseRequest(in feel.Value, load documentLoader) (*request, error) {
 	}
 	hasBody, known := methods[r.method]
 	if !known {
-		return nil, modelErrorf("the input method is %q; expected GET, POST, PUT, PATCH, DELETE or HEAD", r.method)
+		return nil, modelErrorf("the input method is %q; expected GET, POST, PUT, PATCH, DELETE or HEAD",
+			toString(get("method")))
 	}
 	for _, name := range []string{"headers", "queryParameters", "authentication", "clientTls", "documentReturnFormat"} {
 		if v := get(name); !v.IsNull() && v.Kind() != feel.KindContext && toString(v) != "" {
@@ -68,7 +69,7 @@ func parseRequest(in feel.Value, load documentLoader) (*request, error) {
 	flag := func(name string) bool {
 		text := strings.ToLower(strings.TrimSpace(toString(get(name))))
 		if text != "" && text != "true" && text != "false" {
-			check(modelErrorf("the input %s is %q; expected true or false", name, text))
+			check(modelErrorf("the input %s is %q; expected true or false", name, toString(get(name))))
 		}
 		return text == "true"
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
@@ -29,9 +30,10 @@ type secretResolver struct {
 // minRedactLength is the minimum length of a redacted value. Redacting shorter ones would garble ordinary text.
 const minRedactLength = 4
 
-// markSensitive registers value and its URL and base64 encodings for redaction.
+// markSensitive registers value and its URL, base64 and Go string encodings for redaction.
 func (sr *secretResolver) markSensitive(value string) {
-	for _, form := range []string{value, url.QueryEscape(value), url.PathEscape(value),
+	quoted := strconv.Quote(value) // as error messages show it
+	for _, form := range []string{value, url.QueryEscape(value), url.PathEscape(value), quoted[1 : len(quoted)-1],
 		base64.StdEncoding.EncodeToString([]byte(value))} {
 		if len(value) >= minRedactLength && !slices.Contains(sr.sensitive, form) {
 			sr.sensitive = append(sr.sensitive, form)

@@ -135,8 +135,10 @@ func TestUnsupportedValuesRaiseIncidents(t *testing.T) {
 	w, api := open(t, nil), serve(t, func(http.ResponseWriter, *http.Request) { requests.Add(1) })
 	const oauth = `authentication = ={oauthTokenEndpoint: "http://127.0.0.1:1", type: `
 	for lines, want := range map[string]string{
-		"followRedirects = yes": "followRedirects",
-		"storeResponse = 1":     "storeResponse",
+		"followRedirects = yes":                                                   "followRedirects",
+		"followRedirects = {{secrets.MIXED}}":                                     `followRedirects is "***"`,
+		"method = {{secrets.MIXED}}":                                              `method is "***"`,
+		"storeResponse = 1":                                                       "storeResponse",
 		"storeResponse = true\ndocumentReturnFormat.choice = TEXT":                "contradicts",
 		"documentReturnFormat.choice = XML":                                       "documentReturnFormat.choice",
 		"documentReturnFormat.encoding = Klingon":                                 "documentReturnFormat.encoding",
