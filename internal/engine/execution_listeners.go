@@ -96,7 +96,7 @@ func continuationOf(n *Node) Step {
 // startNextListener creates the job of the next listener of the current stage; waits is false if all have run. As in
 // Camunda 8, all listeners of the stage run again after a job could not be created.
 func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
-	if len(n.Element.Listeners) == 0 {
+	if len(n.Element.Listeners) == 0 && len(n.Instance.MigratedListeners) == 0 {
 		return false, nil
 	}
 	if n.Instance.Job != 0 {

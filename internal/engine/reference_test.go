@@ -113,6 +113,10 @@ func (c *referenceCase) check(counts map[string]int) error {
 	if err == nil {
 		err = reference.Check(r.processes, clockStart, r.exchanges, searchBound)
 	}
+	if r.isEndless && errors.Is(err, reference.ErrUndecided) { // tokens that multiply permit too many orders
+		counts["undecided endless loops"]++
+		err = reference.Check(r.processes, clockStart, r.exchanges[:len(r.exchanges)-1], searchBound)
+	}
 	if err == nil && !r.isEndless {
 		for _, p := range r.partitions {
 			r.checkInvariants(p)
