@@ -11,6 +11,8 @@ import (
 var otherEngines = map[string]string{
 	"http://camunda.org/schema/1.0/bpmn":  "Camunda 7",
 	"http://operaton.org/schema/1.0/bpmn": "Operaton",
+	"http://cibseven.org/schema/1.0/bpmn": "CIB seven",
+	"http://www.camunda.com/fox":          "Camunda 7",
 	"http://flowable.org/bpmn":            "Flowable",
 	"http://activiti.org/bpmn":            "Activiti",
 }

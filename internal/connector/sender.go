@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -70,7 +71,8 @@ func checkRedirect(next *http.Request, before []*http.Request) error {
 	if len(before) > maxRedirects {
 		return fmt.Errorf("more than %d redirects", maxRedirects)
 	}
-	if isSameOrigin(next.URL, first.URL) {
+	isElsewhere := func(r *http.Request) bool { return !isSameOrigin(r.URL, first.URL) }
+	if !isElsewhere(next) && !slices.ContainsFunc(before, isElsewhere) { // another origin may redirect back
 		return nil
 	}
 	if next.Body != nil && next.Body != http.NoBody {

@@ -130,6 +130,21 @@ func TestClientCertificate(t *testing.T) {
 		HasIncidentAt("request").MessageContains("connectors may not connect")
 }
 
+func TestHeadersStayDroppedWhenARedirectReturns(t *testing.T) {
+	other := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		http.Redirect(w, r, "http://"+r.URL.RawQuery+"/admin", http.StatusFound)
+	})
+	api := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/admin" {
+			http.Redirect(w, r, other.URL+"?"+r.Host, http.StatusFound)
+		} else if r.Header.Get("X-Key") == "" {
+			w.WriteHeader(http.StatusAccepted)
+		}
+	})
+	open(t, nil).runRequest("url = "+api.URL+"\nfollowRedirects = =true\nheaders = ={\"X-Key\": \"k\"}\n"+
+		"# resultExpression = ={status: response.status}", nil).IsCompleted().HasVariable("status", http.StatusAccepted)
+}
+
 func TestUnsupportedValuesRaiseIncidents(t *testing.T) {
 	var requests atomic.Int32
 	w, api := open(t, nil), serve(t, func(http.ResponseWriter, *http.Request) { requests.Add(1) })

@@ -44,7 +44,11 @@ func matchesEverything(q search.Query) bool {
 // caller, and it would match every row that has no value in the field.
 func rejectEmptyStrings(q search.Query) error {
 	for _, c := range append(slices.Concat(q.Or...), q.Conditions...) {
-		if (c.Op == search.Eq || c.Op == search.In || c.Op == search.Like) && slices.Contains(c.Values, "") {
+		isEmpty := func(v any) bool { // nearly every error message contains the phrase " "
+			text, isText := v.(string)
+			return isText && (text == "" || c.Field == "errorMessage" && strings.TrimSpace(text) == "")
+		}
+		if (c.Op == search.Eq || c.Op == search.In || c.Op == search.Like) && slices.ContainsFunc(c.Values, isEmpty) {
 			return invalidField("filter", "must not compare "+c.Field+" with an empty string in a batch operation: "+
 				`set a value, or use {"$exists": false} to select items without one`)
 		}

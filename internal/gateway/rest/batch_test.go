@@ -370,6 +370,7 @@ func TestBatchOperationRejectsEmptyIn(t *testing.T) {
 		POST /process-instances/cancellation {"filter":{"businessId":""}} -> 400 businessId with an empty string
 		POST /process-instances/cancellation {"filter":{"$or":[{"businessId":{"$in":["a",""]}}]}} -> 400 empty string
 		POST /process-instances/incident-resolution {"filter":{"errorMessage":{"$like":""}}} -> 400 empty string
+		POST /process-instances/cancellation {"filter":{"errorMessage":" "}} -> 400 empty string
 		POST /decision-instances/deletion {"filter":{"decisionDefinitionName":""}} -> 400 empty string
 		POST /process-instances/deletion {"filter":{"state":"COMPLETED","endDate":{}}} -> 400 an operator
 		POST /process-instances/modification {"filter":{"state":"ACTIVE"},"moveInstructions":[]} -> 400 moveInstructions
