@@ -92,16 +92,22 @@ func (w *world) bufferedStartMoves() (moves []func()) {
 }
 
 // firstBufferedMessage returns the possible deliveries of the oldest buffered message that an instance waits for.
+// Tutti: messages of the same millisecond have no order if their correlation keys, and so their partitions, differ.
 func (w *world) firstBufferedMessage(i *instance) (deliveries []delivery) {
-	for n := 0; n < len(w.messages) && deliveries == nil; n++ {
+	oldest := map[string]int{} // by correlation key
+	for n := range w.messages {
 		m := &w.messages[n]
 		for _, s := range i.subscriptions {
-			if m.matches(s) && w.isAvailable(n, i.el.Process) {
-				deliveries = append(deliveries, delivery{i, m.published, s.isResumed, func() {
-					m.addReceiver(i.el.Process)
-					w.trigger(i, s.event, m.variables)
-				}})
+			first, exists := oldest[m.correlationKey]
+			if !m.matches(s) || !w.isAvailable(n, i.el.Process) || exists && first != n ||
+				deliveries != nil && deliveries[0].time < m.published {
+				continue
 			}
+			oldest[m.correlationKey] = n
+			deliveries = append(deliveries, delivery{i, m.published, s.isResumed, func() {
+				m.addReceiver(i.el.Process)
+				w.trigger(i, s.event, m.variables)
+			}})
 		}
 	}
 	return deliveries
