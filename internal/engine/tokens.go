@@ -211,8 +211,8 @@ func IsClosing(scope *Node) bool {
 	return scope.Instance.Stage == state.Terminate || scope.Instance.Draining
 }
 
-// isInClosingScope reports whether n or a scope around it is closing. A termination reaches nested element instances only
-// in later steps, and no token may advance meanwhile.
+// isInClosingScope reports whether n or a scope around it is closing. A termination reaches nested element instances
+// only in later steps, and no token may advance meanwhile.
 func (lc *Lifecycle) isInClosingScope(n *Node) bool {
 	for i := n.Instance; ; i = lc.tx.Instances.Get(i.Scope) {
 		if i.Stage == state.Terminate || i.Draining {

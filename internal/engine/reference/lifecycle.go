@@ -296,6 +296,7 @@ func (w *world) end(i *instance, outcome phase) {
 	i.phase = outcome
 	w.instances = slices.DeleteFunc(w.instances, func(other *instance) bool { return other == i })
 	w.ended = append(w.ended, i)
+	w.releaseStartKey(i)
 	w.continueInterruption(i, i.parent)
 	if i.parent != nil && len(w.children(i.parent)) == 0 {
 		w.continueEmptyScope(i.parent)

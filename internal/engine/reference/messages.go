@@ -12,6 +12,9 @@ type message struct {
 	variables                Variables
 	published, expires       int64
 	receivers                []*bpmn.Process // each process receives a message once
+	// offeredTo lists the processes of which an instance waited at the publication. The message starts none of them,
+	// even if that instance ends first, until an instance that its correlation key has started ends.
+	offeredTo []*bpmn.Process
 }
 
 func (m *message) addReceiver(p *bpmn.Process) { m.receivers = append(slices.Clip(m.receivers), p) }
@@ -45,6 +48,7 @@ func (w *world) publish(m message) bool {
 			}
 		}
 		if len(receivers) > 0 {
+			m.offeredTo = append(m.offeredTo, p)
 			w.schedule(receivers[w.choose(len(receivers))])
 		} else if start, ok := w.startByMessage(p, &m); ok {
 			m.addReceiver(p)
@@ -73,13 +77,23 @@ func (w *world) startByMessage(p *bpmn.Process, m *message) (step, bool) {
 	return step{action: enter, el: p.Root, start: start, result: m.variables, startKey: m.correlationKey}, true
 }
 
+// releaseStartKey lets all buffered messages with the start key of the ended process instance i start its process.
+func (w *world) releaseStartKey(i *instance) {
+	for n := range w.messages {
+		if m := &w.messages[n]; i.startKey != "" && m.correlationKey == i.startKey {
+			m.offeredTo = slices.DeleteFunc(slices.Clone(m.offeredTo), func(p *bpmn.Process) bool { return p == i.el.Process })
+		}
+	}
+}
+
 // bufferedStartMoves returns the moves that start a process with a message that had to wait for an instance to end.
 func (w *world) bufferedStartMoves() (moves []func()) {
 	for _, p := range w.processes {
 		var keys []string
 		for n := range w.messages {
 			m := &w.messages[n]
-			if start, ok := w.startByMessage(p, m); ok && w.isAvailable(n, p) && !slices.Contains(keys, m.correlationKey) {
+			if start, ok := w.startByMessage(p, m); ok && w.isAvailable(n, p) && !slices.Contains(m.offeredTo, p) &&
+				!slices.Contains(keys, m.correlationKey) {
 				keys = append(keys, m.correlationKey)
 				moves = append(moves, func() {
 					m.addReceiver(p)
