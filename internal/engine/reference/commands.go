@@ -48,7 +48,8 @@ func (w *world) execute(c Command) bool {
 			}
 		}
 	case "publish":
-		return w.publish(message{c.Subject, c.CorrelationKey, c.MessageID, c.Variables, w.now, w.now + c.Millis, nil})
+		return w.publish(message{name: c.Subject, correlationKey: c.CorrelationKey, id: c.MessageID, variables: c.Variables,
+			published: w.now, expires: w.now + c.Millis})
 	case "signal":
 		w.broadcast(c.Subject, c.Variables)
 	case "advance":
