@@ -154,15 +154,14 @@ func findCatch(i *instance, kind bpmn.EventType, code string) (*instance, *bpmn.
 }
 
 // interruptFrom passes an interrupting error or escalation to its catch event. If the catching process instance is
-// suspended, the called process stops at once. Tutti: the call activity itself is terminated on resumption.
+// suspended, the called process stops in a step of its own. Tutti: the call activity is terminated on resumption.
 func (w *world) interruptFrom(thrower, catcher *instance, event *bpmn.Element, variables Variables) {
 	if catcher.process().suspended {
 		called := thrower.process()
 		for called.parent.process() != catcher.process() {
 			called = called.parent.process()
 		}
-		called.parent.waitsForMore = true
-		w.terminate(called)
+		w.schedule(step{action: stopCalled, thrower: called})
 	}
 	w.schedule(step{action: trigger, at: catcher, el: event, result: variables})
 }

@@ -72,7 +72,7 @@ func (w *world) deliveryMoves() (moves []func()) {
 	var deliveries []delivery
 	for _, i := range w.instances {
 		if i.resuming && !w.hasSteps(i) {
-			moves = append(moves, func() { w.catchUp(i) })
+			moves = append(moves, func() { i.resuming = false })
 		}
 		if len(i.subscriptions) == 0 || !w.canRun(i) {
 			continue

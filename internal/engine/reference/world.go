@@ -86,6 +86,7 @@ const (
 	trigger                           // trigger the event el, to which at has subscribed
 	triggerEscalation                 // the same, but at cannot complete before
 	triggerCondition                  // the same, but before any other step of the process instance
+	stopCalled                        // terminate the called process thrower, whose parent is suspended
 	send                              // send the signal or message that el throws
 )
 
@@ -167,6 +168,11 @@ func (w *world) perform(s step) {
 			w.messages[s.message-1].addReceiver(s.el.Process)
 		}
 		w.trigger(s.at, s.el, s.result)
+	case stopCalled:
+		if s.thrower != nil {
+			s.thrower.parent.waitsForMore = true
+			w.terminate(s.thrower)
+		}
 	case send:
 		if s.el.Signal != nil {
 			w.broadcast(s.el.Signal.Name.Source, s.result)

@@ -41,10 +41,11 @@ func (ss *Suspensions) Delete(process int64) {
 // ResumePhase orders the deferred steps of a process instance. The numbers are stored.
 type ResumePhase int64
 
-// Phases of a resumption. Jobs come last, so that no worker gets a job that an overdue event cancels.
+// Phases of a resumption. Conditions come first, so that no step changes their variables again. Jobs come last,
+// so that no worker gets a job that an overdue event cancels.
 const (
+	ResumeConditions    ResumePhase = 0
 	ResumeSteps         ResumePhase = 1
-	ResumeConditions    ResumePhase = 2
 	ResumeSubscriptions ResumePhase = 3 // reopen the message subscriptions
 	ResumeEvents        ResumePhase = 4 // overdue timers and buffered messages
 	ResumeJobs          ResumePhase = 5
