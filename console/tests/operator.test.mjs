@@ -191,7 +191,7 @@ test('each iteration shows its own incident and variables', async () => {
 test('the diagram counts iterations, and a multi-instance body only if it has none', async () => {
   await start('pack') // fails at the body; the instance of the previous test has three iterations and one incident
   await s.open('/processes/pack')
-  await see(/^4 active elements/)
+  await see(/^3 active elements/) // each instance counts once as active, and once with an incident
   await button('Incidents', true).click()
   await button('Step 2', true).waitFor()
 })

@@ -25,9 +25,13 @@ export function IncidentCard({ incident, otherIncidentCount, noun, instance, onP
   const { title, details } = describeIncident(incident.errorType, incident.errorMessage)
   const { elementId, processDefinitionId, errorMessage, tenantId } = incident
   const sameErrorFilter = { elementId, processDefinitionId, errorMessage, tenantId }
+  // A plain value also matches longer messages. A pattern matches the whole message, but has a limited length.
+  const pattern = errorMessage.replace(/[\\*?]/g, '\\$&')
+  const wholeMessage = pattern && pattern.length <= 250 ? { $like: pattern } : errorMessage
   const sameErrorCount =
-    useApi('searchIncidents', { body: { filter: { ...sameErrorFilter, state: 'ACTIVE' }, page: { limit: 1 } } }).data
-      ?.page.totalItems ?? 1
+    useApi('searchIncidents', {
+      body: { filter: { ...sameErrorFilter, errorMessage: wholeMessage, state: 'ACTIVE' }, page: { limit: 1 } },
+    }).data?.page.totalItems ?? 1
   const lastCompleted = useApi('searchElementInstances', {
     body: {
       filter: {
