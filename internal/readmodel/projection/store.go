@@ -167,7 +167,7 @@ func (s *Store) openFile(ctx context.Context, opts Options) error {
 	if err != nil {
 		return err
 	}
-	s.db, err = sqlite.OpenReadWrite(s.file, kib/2, s.temporary == nil)
+	s.db, err = sqlite.OpenReadWrite(ctx, s.file, kib/2, s.temporary == nil)
 	if err != nil {
 		return fmt.Errorf("cannot open the read model %s: %w", s.file, err)
 	}

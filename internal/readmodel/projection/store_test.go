@@ -543,7 +543,7 @@ func TestOpenRefusesUnsupportedSchemaVersions(t *testing.T) {
 	requireSQLite(t)
 	for _, version := range []int{3, 99} {
 		dir := t.TempDir()
-		db, err := sqlite.OpenReadWrite(filepath.Join(dir, "read.db"), sqlite.DefaultCacheKiB, true)
+		db, err := sqlite.OpenReadWrite(t.Context(), filepath.Join(dir, "read.db"), sqlite.DefaultCacheKiB, true)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -573,7 +573,7 @@ func TestOpenMigratesColumnsAndIndexes(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	db, err := sqlite.OpenReadWrite(filepath.Join(dir, "read.db"), sqlite.DefaultCacheKiB, true)
+	db, err := sqlite.OpenReadWrite(t.Context(), filepath.Join(dir, "read.db"), sqlite.DefaultCacheKiB, true)
 	if err != nil {
 		t.Fatal(err)
 	}

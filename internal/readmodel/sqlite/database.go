@@ -40,13 +40,21 @@ const DefaultCacheKiB = 2000
 
 // OpenReadWrite opens or creates a database in WAL mode, with a page cache of cacheKiB per connection. The caller must
 // run the checkpoints. A database that is not durable is never synced.
-func OpenReadWrite(file string, cacheKiB int64, isDurable bool) (*sql.DB, error) {
+func OpenReadWrite(ctx context.Context, file string, cacheKiB int64, isDurable bool) (*sql.DB, error) {
 	synchronous := "synchronous(off)"
 	if isDurable {
 		synchronous = "synchronous(normal)"
 	}
-	return open(file, "rwc", cacheKiB, "auto_vacuum(incremental)", "journal_mode(wal)", synchronous,
-		"wal_autocheckpoint(0)", "journal_size_limit(67108864)")
+	db, err := open(file, "rwc", cacheKiB, synchronous, "wal_autocheckpoint(0)", "journal_size_limit(67108864)")
+	if err != nil {
+		return nil, err
+	}
+	// The file stores these two settings. Setting them takes the write lock, so a connection that is opened later must
+	// not repeat it: it would wait for a busy writer until its timeout.
+	if _, err := db.ExecContext(ctx, "PRAGMA auto_vacuum = incremental; PRAGMA journal_mode = wal"); err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	return db, nil
 }
 
 // OpenReadOnly opens an existing database for queries, with a page cache of cacheKiB per connection.
