@@ -116,7 +116,7 @@ generate: ## Regenerate code from api/
 
 .PHONY: lint
 # The cache stores absolute paths, so one that is shared with a deleted checkout reports false findings.
-lint: export GOLANGCI_LINT_CACHE ?= $(CURDIR)/bin/lint-cache
+lint fill-caches: export GOLANGCI_LINT_CACHE ?= $(CURDIR)/bin/lint-cache
 lint: $(GOLANGCI_LINT) ## Run golangci-lint and check that generated code is up to date
 	$(GOLANGCI_LINT) run
 	cd tools && $(GOLANGCI_LINT) run
@@ -200,6 +200,13 @@ RACE ?= . ./client/... ./tuttitest ./internal/auth/... ./internal/cluster/... ./
 .PHONY: race
 race: ## Run the tests of the concurrent packages with the race detector (needs a C compiler)
 	CGO_ENABLED=1 $(GO) test -short -race -timeout 1h $(RACE)
+
+# .ci/run calls this in the background. It must not change the sources, as the generators of make lint do.
+.PHONY: fill-caches
+fill-caches: $(GOLANGCI_LINT)
+	-CGO_ENABLED=1 $(GO) test -race -run '^$$' $(RACE)
+	-$(GOLANGCI_LINT) run
+	-cd tools && $(GOLANGCI_LINT) run
 
 .PHONY: fuzz
 fuzz: ## Run every fuzz target for FUZZTIME
