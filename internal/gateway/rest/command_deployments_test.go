@@ -95,7 +95,7 @@ func TestDecisionEvaluationAndDeletion(t *testing.T) {
 		"EVALUATE", "POST /decision-definitions/evaluation"))
 }
 
-func TestPinnedClockStandsStillUntilReset(t *testing.T) {
+func TestPinnedClockDoesNotAdvanceUntilReset(t *testing.T) {
 	s := openCommandScript(t, 2)
 	s.deployModel("p", startChain("a"), jobTask("a"))
 	s.run(`
