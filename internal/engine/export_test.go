@@ -13,6 +13,9 @@ func VisibleVariables(tx *Tx, scope int64) ([]byte, *Failure) {
 
 func MessageOf(tx *Tx, s *Step) PartitionMessage { return tx.Outbox.messageOf(s) }
 
+// MessageOfStep is MessageOf without a transaction, for the messages that this package handles.
+func MessageOfStep(s Step) PartitionMessage { return new(Outbox).messageOf(&s) }
+
 // SupportsType reports whether an element type is registered.
 func SupportsType(elementType int) bool { return elementKinds[elementType] != nil }
 
@@ -39,6 +42,7 @@ const (
 )
 
 type (
+	BacklogReply      = backlogReply
 	CloseSubscription = closeSubscription
 	Delivery          = delivery
 	DeliveryAccepted  = deliveryAccepted

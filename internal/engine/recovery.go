@@ -62,6 +62,7 @@ func failCommand(tx *Tx, cmd Command, call Call) {
 		addDeadLetter(tx, "a message from another partition", l.Payload)
 		if read, err := tx.Outbox.decode(l.Payload); err == nil {
 			tx.Outbox.reportFailure(read, l.From)
+			tx.Scheduler.drain(0) // queue the steps that the report has scheduled
 		}
 		tx.Reply(call.Request, l.Seq, nil)
 		return

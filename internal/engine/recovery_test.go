@@ -80,6 +80,43 @@ boundary t on r timer=PT1M -> end te`)
 	}
 }
 
+// A subscription of a backlog whose inter-partition message becomes a dead letter must not block the others.
+func TestDeadLetterDoesNotBlockBacklog(t *testing.T) {
+	for name, fails := range map[string]func(engine.PartitionMessage) bool{
+		"request": func(m engine.PartitionMessage) bool {
+			s, ok := m.(*engine.OpenSubscription)
+			return ok && s.Name == "lost"
+		},
+		"reply": func(m engine.PartitionMessage) bool {
+			r, ok := m.(*engine.BacklogReply)
+			return ok && r.Next.Key == 0
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tc := newTestCluster(2)
+			other := tc.routing().CorrelationPartition("1")%2 + 1
+			deployText(t, tc, `process p
+start s -> eventgate g -> catch a message=lost key="=1" -> end ae
+g -> catch b message=buffered key="=1" -> end be`)
+			tc.send(other%2+1, &engine.PublishMessage{Name: "buffered", CorrelationKey: "1", TimeToLive: 60_000})
+			for _, p := range tc.partitions {
+				p.engine.Tuning().BeforeStep = func(s engine.Step) {
+					if s.Op == engine.OpMessage && fails(engine.MessageOfStep(s)) {
+						panic("injected panic")
+					}
+				}
+			}
+			tc.send(other, &engine.CreateInstance{ProcessID: "p", Version: -1})
+			if err := tc.runUntilIdle(); err != nil {
+				t.Fatal(err)
+			}
+			if roots := tc.activeRoots(); len(roots) != 0 || len(tc.alarms) == 0 {
+				t.Errorf("active instances %v and alarms %q, want only alarms", roots, tc.alarms)
+			}
+		})
+	}
+}
+
 // TestSimulationWithPanics makes every fifth root process instance panic at one kind of step. The invariants must hold,
 // every command must get a response, and canceling must leave no state.
 func TestSimulationWithPanics(t *testing.T) {

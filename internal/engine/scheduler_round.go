@@ -111,6 +111,7 @@ func (sc *Scheduler) runIsolatedStep(queue *stepQueue) {
 		addDeadLetter(sc.tx, "a step of the partition itself", EncodeSteps(steps[:1]))
 		if steps[0].Op == opMessage {
 			sc.tx.Outbox.reportFailure(sc.tx.Outbox.messageOf(&steps[0]), int32(steps[0].Key))
+			sc.drain(0) // queue the steps that the report has scheduled
 		}
 		return
 	}
