@@ -94,7 +94,8 @@ func continuationOf(n *Node) Step {
 }
 
 // startNextListener creates the job of the next listener of the current stage; waits is false if all have run. As in
-// Camunda 8, all listeners of the stage run again after a job could not be created.
+// Camunda 8, the listeners of the stage run again after a job could not be created, except those from before a
+// migration.
 func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
 	if len(n.Element.Listeners) == 0 && len(n.Instance.MigratedListeners) == 0 {
 		return false, nil
@@ -106,7 +107,7 @@ func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
 		l := listeners[n.Instance.Listener]
 		j, f := tx.Jobs.prepare(n, &bpmn.Job{Type: l.Type, Retries: l.Retries, Headers: l.Headers})
 		if f != nil {
-			n.Instance.Listener, n.Instance.MigratedListeners = 0, nil
+			n.Instance.Listener = 0
 			tx.Instances.MarkDirty(n.Instance)
 			return false, f
 		}
