@@ -126,12 +126,7 @@ func (lc *Lifecycle) begin(n *Node) (waits bool, f *Failure) {
 func (lc *Lifecycle) canComplete(n *Node) bool {
 	k := kindOf(n.Element)
 	return n.Instance.Stage == state.Work && !(k.isScope && (n.Instance.Tokens > 0 || n.Instance.Remaining > 0)) &&
-		(k.isDone == nil || k.isDone(n)) && !lc.awaitsTermination(n)
-}
-
-// awaitsTermination reports whether a scope around n is about to terminate it.
-func (lc *Lifecycle) awaitsTermination(n *Node) bool {
-	return n.Instance.Scope != 0 && lc.isInClosingScope(lc.tx.Instances.Parent(n))
+		(k.isDone == nil || k.isDone(n)) && !lc.tx.Instances.isTerminationPending(n.Instance)
 }
 
 // complete runs the stages that follow the work of n.

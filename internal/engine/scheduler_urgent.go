@@ -9,7 +9,8 @@ import "slices"
 // scheduleUrgent appends an urgent step of root. It is an ordinary step if root is stopped or being migrated, because
 // no step may run then.
 func (sc *Scheduler) scheduleUrgent(root int64, s Step) {
-	if sc.isStopped(root) || sc.ActiveMigration(root) != nil {
+	isChecked := len(sc.urgent) > 0 && sc.urgent[len(sc.urgent)-1].Root == root // ActiveMigration decodes a row
+	if !isChecked && (sc.isStopped(root) || sc.ActiveMigration(root) != nil) {
 		sc.tx.Schedule(root, s)
 		return
 	}

@@ -90,7 +90,7 @@ func dispatchStep(tx *Tx, s Step) {
 	case OpTakeFlow:
 		tx.Lifecycle.takeFlow(n, s)
 	case opResume:
-		if !tx.Lifecycle.awaitsTermination(n) {
+		if !tx.Instances.isTerminationPending(n.Instance) {
 			tx.Lifecycle.run(n)
 		}
 	case opComplete:

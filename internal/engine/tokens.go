@@ -214,12 +214,5 @@ func IsClosing(scope *Node) bool {
 // isInClosingScope reports whether n or a scope around it is closing. A termination reaches nested element instances
 // only in later steps, and no token may advance meanwhile.
 func (lc *Lifecycle) isInClosingScope(n *Node) bool {
-	for i := n.Instance; ; i = lc.tx.Instances.Get(i.Scope) {
-		if i.Stage == state.Terminate || i.Draining {
-			return true
-		}
-		if i.Scope == 0 {
-			return false
-		}
-	}
+	return IsClosing(n) || lc.tx.Instances.isTerminationPending(n.Instance)
 }
