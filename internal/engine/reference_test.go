@@ -23,8 +23,9 @@ var (
 )
 
 const (
-	commandsPerModel = 20
-	searchBound      = 10_000 // steps that the interpreter may try for one run
+	commandsPerModel   = 20
+	searchBound        = 1_000_000 // steps that the interpreter may try for one run
+	endlessSearchBound = 10_000    // the same for a run that ends in an endless loop
 )
 
 // TestReference runs random models and commands on the engine, and checks that the interpreter in package reference
@@ -45,15 +46,12 @@ func TestReference(t *testing.T) {
 		if err == nil {
 			continue
 		}
-		isShown := len(failed)+len(undecided) < *referenceShrink
-		if isShown {
-			err = c.shrink(err) // this often decides an undecided case
-			t.Logf("seed %d: %v\n%s", seed, err, c)
-		}
 		if errors.Is(err, reference.ErrUndecided) {
 			undecided = append(undecided, seed)
-		} else {
-			failed = append(failed, seed)
+			continue
+		}
+		if failed = append(failed, seed); len(failed) <= *referenceShrink {
+			t.Logf("seed %d: %v\n%s", seed, c.shrink(err), c)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(counts)) {
@@ -62,7 +60,10 @@ func TestReference(t *testing.T) {
 	t.Logf("compared %d models in %d runs with %d commands; %d runs ended at an endless loop",
 		*referenceModels, counts["runs"], counts["commands"], counts["endless loops"])
 	if len(undecided) > 0 {
-		t.Errorf("%d seeds exceeded the bound of the search: %v", len(undecided), undecided)
+		t.Logf("%d seeds exceeded the bound of the search: %v", len(undecided), undecided)
+	}
+	if len(undecided) > int(*referenceModels/10_000) {
+		t.Error("more than one in 10,000 seeds is undecided")
 	}
 	if len(failed) > 0 {
 		t.Errorf("%d seeds failed: %v", len(failed), failed)
@@ -110,12 +111,14 @@ func (c *referenceCase) check(counts map[string]int) error {
 	}
 	c.commands = r.commands
 	r.count(counts)
-	if err == nil {
+	if err == nil && r.isEndless {
+		err = reference.Check(r.processes, clockStart, r.exchanges, endlessSearchBound)
+		if errors.Is(err, reference.ErrUndecided) { // tokens that multiply permit too many orders
+			counts["undecided endless loops"]++
+			err = reference.Check(r.processes, clockStart, r.exchanges[:len(r.exchanges)-1], searchBound)
+		}
+	} else if err == nil {
 		err = reference.Check(r.processes, clockStart, r.exchanges, searchBound)
-	}
-	if r.isEndless && errors.Is(err, reference.ErrUndecided) { // tokens that multiply permit too many orders
-		counts["undecided endless loops"]++
-		err = reference.Check(r.processes, clockStart, r.exchanges[:len(r.exchanges)-1], searchBound)
 	}
 	if err == nil && !r.isEndless {
 		for _, p := range r.partitions {

@@ -35,6 +35,9 @@ func (w *world) execute(c Command) bool {
 			i.subscriptions[n].isResumed = false
 		}
 	}
+	for n := range w.messages {
+		w.messages[n].holders = nil
+	}
 	switch c.Name {
 	case "create":
 		p := w.processByID(c.Subject)

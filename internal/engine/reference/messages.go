@@ -15,6 +15,13 @@ type message struct {
 	// offeredTo lists the processes of which an instance waited at the publication. The message starts none of them,
 	// even if that instance ends first, until an instance that its correlation key has started ends.
 	offeredTo []*bpmn.Process
+	holders   []holder // during the current command
+}
+
+// holder is an instance that may have reserved a buffered message, although it does not receive it in the end.
+type holder struct {
+	key     int64
+	process *bpmn.Process
 }
 
 func (m *message) addReceiver(p *bpmn.Process) { m.receivers = append(slices.Clip(m.receivers), p) }
@@ -105,20 +112,42 @@ func (w *world) bufferedStartMoves() (moves []func()) {
 	return moves
 }
 
+// recordHolders follows every command and step. Tutti: an instance that was resumed or has several message events
+// reserves the oldest buffered message of each, and receives them in order. Meanwhile other instances of its process
+// skip these messages.
+func (w *world) recordHolders() {
+	for _, i := range w.instances {
+		isOther := func(s subscription) bool { return s.event.Message == nil }
+		events := slices.DeleteFunc(slices.Clone(i.subscriptions), isOther)
+		if len(events) == 0 || len(events) == 1 && !events[0].isResumed || i.process().suspended {
+			continue
+		}
+		for n := range w.messages {
+			m, h := &w.messages[n], holder{i.key, i.el.Process}
+			if slices.ContainsFunc(events, m.matches) && w.isAvailable(n, h.process) && !slices.Contains(m.holders, h) {
+				m.holders = append(slices.Clip(m.holders), h)
+			}
+		}
+	}
+}
+
 // firstBufferedMessage returns the possible deliveries of the oldest buffered message that an instance waits for.
 // Tutti: messages of the same millisecond have no order if their correlation keys, and so their partitions, differ.
 func (w *world) firstBufferedMessage(i *instance) (deliveries []delivery) {
-	oldest := map[string]int{} // by correlation key
+	oldest, oldestTime := map[string]int{}, w.now // of the messages that i cannot skip; the map is by correlation key
+	isCompetitor := func(h holder) bool { return h.process == i.el.Process && h.key != i.key }
 	for n := range w.messages {
 		m := &w.messages[n]
 		for _, s := range i.subscriptions {
 			first, exists := oldest[m.correlationKey]
-			if !m.matches(s) || !w.isAvailable(n, i.el.Process) || exists && first != n ||
-				deliveries != nil && deliveries[0].time < m.published {
+			if !m.matches(s) || !w.isAvailable(n, i.el.Process) || exists && first != n || oldestTime < m.published {
 				continue
 			}
-			oldest[m.correlationKey] = n
-			deliveries = append(deliveries, delivery{i, m.published, s.isResumed, func() {
+			canSkip := slices.ContainsFunc(m.holders, isCompetitor)
+			if !canSkip {
+				oldest[m.correlationKey], oldestTime = n, m.published
+			}
+			deliveries = append(deliveries, delivery{i, m.published, s.isResumed, canSkip, func() {
 				m.addReceiver(i.el.Process)
 				w.trigger(i, s.event, m.variables)
 			}})

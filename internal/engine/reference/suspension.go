@@ -23,5 +23,5 @@ func (w *world) hasSteps(process *instance) bool {
 
 // follows reports whether d has to wait for another delivery to the same resumed process instance.
 func (d delivery) follows(other delivery) bool {
-	return other.isResumed && other.time < d.time && other.to.process() == d.to.process()
+	return other.isResumed && !other.canSkip && other.time < d.time && other.to.process() == d.to.process()
 }

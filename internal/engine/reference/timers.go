@@ -64,6 +64,7 @@ type delivery struct {
 	to        *instance
 	time      int64
 	isResumed bool
+	canSkip   bool // another instance may have reserved the message
 	move      func()
 }
 
@@ -80,7 +81,7 @@ func (w *world) deliveryMoves() (moves []func()) {
 		deliveries = append(deliveries, w.firstBufferedMessage(i)...)
 		for n := range i.subscriptions {
 			if s := &i.subscriptions[n]; s.isDue(w.now) {
-				deliveries = append(deliveries, delivery{i, s.due, s.isResumed, func() {
+				deliveries = append(deliveries, delivery{i, s.due, s.isResumed, false, func() {
 					s.reschedule(w.now)
 					w.trigger(i, s.event, nil)
 				}})
