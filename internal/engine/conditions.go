@@ -124,10 +124,6 @@ type ownedChangeSet struct {
 // subscription that it opened.
 func (cs *conditions) scheduleEvaluation() {
 	for _, c := range cs.changes {
-		if cs.tx.Suspensions.IsSuspended(c.set.Process) {
-			cs.tx.Suspensions.deferChanges(c.set)
-			continue
-		}
 		for _, s := range cs.opened {
 			c.set.Subscribed = append(c.set.Subscribed, s.Key)
 		}
@@ -158,11 +154,11 @@ func (cs *conditions) adjustCount(n *Node, delta int32) {
 	}
 }
 
-// runStep evaluates a newly subscribed condition, or the conditions affected by the step's changeSet.
+// runStep evaluates one new or deferred condition, or the conditions affected by the step's changeSet.
 func (cs *conditions) runStep(s *Step) {
 	if s.Key != 0 {
-		if n := cs.tx.Instances.Node(s.Key); n != nil && cs.isTrue(n, s.Element) {
-			cs.trigger(n, s.Element)
+		if n := cs.tx.Instances.Node(s.Key); n != nil {
+			cs.evaluate(n, s.Element)
 		}
 		return
 	}
@@ -189,8 +185,8 @@ func (cs *conditions) evaluateAffected(v *changeSet) {
 		v.After = *sub
 		n := cs.tx.Instances.Node(sub.Instance)
 		if n != nil && n.Instance.Stage == state.Work && !slices.Contains(v.Subscribed, sub.Instance) &&
-			cs.isAffected(n, n.Model.Process.Elements[sub.Element].Condition, changed) && cs.isTrue(n, sub.Element) {
-			cs.trigger(n, sub.Element)
+			cs.isAffected(n, n.Model.Process.Elements[sub.Element].Condition, changed) {
+			cs.evaluate(n, sub.Element)
 		}
 		if cs.tx.Expressions.budget != nil && cs.tx.Expressions.budget.Spent() >= expensiveThreshold {
 			cs.tx.Scheduler.continueUrgently(Step{Op: OpCondition, Payload: v})
@@ -199,6 +195,13 @@ func (cs *conditions) evaluateAffected(v *changeSet) {
 	}
 	if len(subs) == cs.tx.engine.tuning.ScanChunk {
 		cs.tx.Scheduler.continueUrgently(Step{Op: OpCondition, Payload: v})
+	}
+}
+
+// evaluate triggers a conditional event of n if its condition is true. A suspension postpones the evaluation.
+func (cs *conditions) evaluate(n *Node, element int32) {
+	if !cs.tx.Suspensions.deferCondition(n, element) && cs.isTrue(n, element) {
+		cs.trigger(n, element)
 	}
 }
 

@@ -21,7 +21,7 @@ const (
 	opDropItems         Op = 12 // delete the unstarted items of the multi-instance body Key
 	opSignal            Op = 13 // deliver a signal to the next chunk of subscriptions
 	OpTask              Op = 14 // continue the user task transition of the element instance Key
-	OpCondition         Op = 15 // evaluate the new conditional event Element of Key, or those affected by changes
+	OpCondition         Op = 15 // evaluate the conditional event Element of Key, or those affected by changes
 	OpBatchOperation    Op = 16 // continue the batch operation Key
 	opTerminateExisting Op = 17 // like opTerminateChildren, but spare children created after its first step
 	OpModify            Op = 18 // continue a bulk modification of the process instance Key
@@ -68,6 +68,7 @@ const (
 	FlagLocalVariables = -1 // Data holds local variables of the new element instance
 	flagResumeJoinScan = -3 // resume a join scan at the gateway Element, after the child At
 	FlagForced         = -2 // terminate without listeners, and also terminate a scope that becomes empty
+	flagContinuePhase  = -4 // release the next chunk of the same state.ResumePhase
 )
 
 // Fields implements codec.Fields.

@@ -25,10 +25,16 @@ func (su *Suspensions) store(id state.DeferredID, s Step) {
 	su.tx.State.Suspensions.PutStep(id, EncodeSteps([]Step{s}))
 }
 
+// defersSteps reports whether the steps of a process instance must be stored instead of run.
+func (su *Suspensions) defersSteps(process int64) bool {
+	s := su.get(process)
+	return s != nil && s.DefersSteps
+}
+
 // deferStep stores s if it must wait for the resumption of its process instance, and reports whether it did.
 func (su *Suspensions) deferStep(s Step) bool {
 	process := su.processAdvancedBy(&s)
-	if suspension := su.get(process); suspension == nil || !suspension.DefersSteps {
+	if !su.defersSteps(process) {
 		return false
 	}
 	if s.Op == OpTimer {
@@ -50,10 +56,8 @@ func (su *Suspensions) processAdvancedBy(s *Step) int64 {
 	switch s.Op {
 	case opMessage, opSignal, OpBatchOperation, OpMigrate, opDropItems, opSuspendScope, opReleaseDeferred:
 		return 0
-	case OpCondition:
-		if s.Key == 0 {
-			return PayloadOf[changeSet](s).Process
-		}
+	case OpCondition: // deferCondition defers each affected event
+		return 0
 	}
 	i := su.tx.Instances.Get(s.Key)
 	if i == nil {
@@ -68,16 +72,15 @@ func (su *Suspensions) processAdvancedBy(s *Step) int64 {
 	return i.Process
 }
 
-// deferChanges merges variable changes into the earlier ones of a suspended process instance, so that each affected
-// conditional event is evaluated once.
-func (su *Suspensions) deferChanges(changes *changeSet) {
-	id := state.DeferredID{Process: changes.Process, Phase: state.ResumeConditions}
-	if stored := su.tx.State.Suspensions.Step(id); stored != nil {
-		earlier := PayloadOf[changeSet](&DecodeSteps(stored)[0]).List
-		isRepeated := func(c variableChange) bool { return slices.Contains(changes.List, c) }
-		changes.List = append(slices.DeleteFunc(earlier, isRepeated), changes.List...)
+// deferCondition postpones the evaluation of a conditional event of n while its process instance defers steps, and
+// reports whether it did. Any number of changes lead to one evaluation, and older element instances come first.
+func (su *Suspensions) deferCondition(n *Node, element int32) bool {
+	if !su.defersSteps(n.Instance.Process) {
+		return false
 	}
-	su.store(id, Step{Op: OpCondition, Payload: changes})
+	su.store(state.DeferredID{Process: n.Instance.Process, Phase: state.ResumeConditions, Order: n.Instance.Key,
+		Key: int64(element)}, Step{Op: OpCondition, Key: n.Instance.Key, Element: element})
+	return true
 }
 
 // deferJob withdraws j from the activatable jobs if its process instance is suspended, and reports whether it did.
@@ -131,21 +134,30 @@ func (su *Suspensions) releaseDeferred(s Step) {
 	if !isOrdered {
 		su.tx.State.Subscriptions.DeleteBacklog(s.Key)
 	}
-	switch {
-	case su.get(s.Key).DefersSteps:
+	if su.defersSteps(s.Key) {
 		su.put(s.Key, state.Suspension{})
-		su.releaseChunk(s, isOrdered)
-	case isOrdered && su.hasOtherSteps(s.Root):
-	case su.releaseChunk(s, isOrdered):
+	} else if isOrdered && s.Loop != flagContinuePhase && su.hasOtherSteps(s.Root) {
+		su.repeatRelease(s)
+		return
+	}
+	switch count, hasMore := su.releaseChunk(s, isOrdered); {
+	case hasMore: // the rest must be scheduled before a released step runs, or the chunk size would affect the order
+		s.Loop = flagContinuePhase
+		su.tx.Scheduler.steps += count // lets the time slice end, which bounds the pending steps
+		su.tx.Scheduler.continueUrgently(s)
+	case count > 0:
+		su.repeatRelease(s)
 	case su.tx.backlogs.isAwaiting(s.Key):
 		su.tx.backlogs.continueAfterReplies(s)
-		return
 	default:
 		su.tx.State.Subscriptions.DeleteBacklog(s.Key)
 		su.remove(s.Key)
-		return
 	}
-	s.At++
+}
+
+// repeatRelease schedules the opReleaseDeferred s again, behind the other steps of its root.
+func (su *Suspensions) repeatRelease(s Step) {
+	s.At, s.Loop = s.At+1, 0
 	su.tx.Schedule(s.Root, s)
 }
 
@@ -166,14 +178,18 @@ func (su *Suspensions) hasOtherSteps(root int64) bool {
 	return false
 }
 
-// releaseChunk schedules deferred steps of the earliest phase that has any, and reports whether it did. Events and
-// later phases wait until the oldest buffered message of each subscription is known.
-func (su *Suspensions) releaseChunk(s Step, isOrdered bool) bool {
+// releaseChunk schedules deferred steps of the earliest phase that has any. It returns their number, and whether the
+// phase has more steps than fit into a chunk. Events and later phases wait until the oldest buffered message of each
+// subscription is known.
+func (su *Suspensions) releaseChunk(s Step, isOrdered bool) (count int, hasMore bool) {
 	var phase state.ResumePhase
-	count, bytes, isAwaiting := 0, 0, su.tx.backlogs.isAwaiting(s.Key)
+	bytes, isAwaiting := 0, su.tx.backlogs.isAwaiting(s.Key)
 	su.tx.State.Suspensions.EachStep(s.Key, func(id state.DeferredID, step []byte) bool {
 		if isAwaiting && id.Phase >= state.ResumeEvents ||
 			count > 0 && (id.Phase != phase || isOrdered && phase == state.ResumeEvents) {
+			return false
+		}
+		if hasMore = count >= su.tx.engine.tuning.ReleasedSteps || bytes >= maxChunkBytes; hasMore {
 			return false
 		}
 		su.tx.State.Suspensions.DeleteStep(id)
@@ -183,7 +199,7 @@ func (su *Suspensions) releaseChunk(s Step, isOrdered bool) bool {
 			su.tx.Schedule(s.Root, next)
 		}
 		phase, count, bytes = id.Phase, count+1, bytes+len(step)
-		return count < su.tx.engine.tuning.ReleasedSteps && bytes < maxChunkBytes
+		return true
 	})
-	return count > 0
+	return count, hasMore
 }

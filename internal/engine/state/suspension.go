@@ -55,7 +55,7 @@ const (
 type DeferredID struct {
 	Process int64 // or the key of a Backlog
 	Phase   ResumePhase
-	Order   int64 // of an event, derived from its time
+	Order   int64 // of an event, derived from its time; of a condition, its element instance
 	Key     int64
 }
 
