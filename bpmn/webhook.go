@@ -17,11 +17,11 @@ var webhookProperties = strings.Fields(`type subtype context method activationCo
 	auth.apiKey auth.apiKeyLocator auth.jwt.jwkUrl auth.jwt.issuer auth.jwt.audience auth.jwt.requiredPermissions
 	auth.jwt.permissionsExpression`)
 
-// CheckWebhook returns an error if e is a webhook with a setting that Tutti's webhook connector does not support. The
-// connector refuses such a webhook, because ignoring the setting could admit a caller that the model excludes.
+// CheckWebhook returns an error if e is a webhook with a setting that Tutti's webhook connector does not support, or
+// without one that it requires. The connector refuses such a webhook, because it could admit a caller that the model
+// excludes.
 func (e *Element) CheckWebhook() error {
-	isWebhook := func(p Property) bool { return p.Name == "inbound.type" && strings.TrimSpace(p.Value) == WebhookType }
-	if !slices.ContainsFunc(e.Properties, isWebhook) {
+	if e.property("inbound.type") != WebhookType {
 		return nil
 	}
 	for _, p := range e.Properties {
@@ -30,7 +30,23 @@ func (e *Element) CheckWebhook() error {
 				clip(p.Name))
 		}
 	}
+	// Providers sign the tokens of all their applications, and often of all their customers, with the same keys.
+	for _, name := range []string{"inbound.auth.jwt.issuer", "inbound.auth.jwt.audience"} {
+		if e.property("inbound.auth.type") == "JWT" && e.property(name) == "" {
+			return fmt.Errorf("a webhook with JWT authentication needs the property %s: set it", name)
+		}
+	}
 	return nil
+}
+
+// property returns the trimmed value of the last property with a name, or "".
+func (e *Element) property(name string) string {
+	for _, p := range slices.Backward(e.Properties) {
+		if p.Name == name {
+			return strings.TrimSpace(p.Value)
+		}
+	}
+	return ""
 }
 
 func isSupportedWebhookSetting(name, value string) bool {

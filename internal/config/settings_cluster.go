@@ -26,12 +26,12 @@ var clusterSettings = []setting{
 		name: "cluster.peer-listen", flag: "peer-listen",
 		usage: "address for other nodes; default: a free loopback port, or port " + DefaultPeerPort +
 			" if --listen is not on loopback",
-		set: peerAddressSetter(func(c *Config) *string { return &c.PeerListen }),
+		set: optionalAddressSetter(func(c *Config) *string { return &c.PeerListen }),
 	},
 	{
 		name: "cluster.peer-advertise", flag: "peer-advertise",
 		usage: "address at which other nodes reach this one, if it differs from --peer-listen",
-		set:   peerAddressSetter(func(c *Config) *string { return &c.PeerAdvertise }),
+		set:   optionalAddressSetter(func(c *Config) *string { return &c.PeerAdvertise }),
 	},
 	{
 		name: "cluster.lease", flag: "lease", defaultValue: "3s",
@@ -55,7 +55,7 @@ var clusterSettings = []setting{
 // DefaultPeerPort is the port for other nodes of a server that is reachable from other machines.
 const DefaultPeerPort = "26502"
 
-func peerAddressSetter(field func(*Config) *string) func(*Config, string) error {
+func optionalAddressSetter(field func(*Config) *string) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		value = strings.TrimSpace(value)
 		if _, port, err := net.SplitHostPort(value); value != "" && (err != nil || port == "") {

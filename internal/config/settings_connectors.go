@@ -8,6 +8,9 @@ type Connectors struct {
 	SecretPrefix string   // prefix of environment variables that hold secrets; empty disables them
 	SecretsFile  string   // optional
 	Allow, Deny  []string // names, addresses and networks
+
+	Listen          string   // host:port of the webhooks; empty to serve them with the API
+	ResponseHeaders []string // that webhook responses may have in addition to the default ones
 }
 
 var connectorSettings = []setting{
@@ -15,6 +18,16 @@ var connectorSettings = []setting{
 		name: "connectors.enabled", flag: "connectors", defaultValue: "false",
 		usage: "enable the REST connector and inbound webhooks at /inbound/",
 		set:   boolSetter(func(c *Config) *bool { return &c.Connectors.Enabled }),
+	},
+	{
+		name: "connectors.listen", flag: "connectors-listen",
+		usage: "separate address for webhooks; by default they share the address of the API",
+		set:   optionalAddressSetter(func(c *Config) *string { return &c.Connectors.Listen }),
+	},
+	{
+		name:  "connectors.response-headers",
+		usage: "comma-separated additional headers that webhook responses may have",
+		set:   listSetter(func(c *Config) *[]string { return &c.Connectors.ResponseHeaders }),
 	},
 	{
 		name: "connectors.secrets", flag: "connectors-secrets",
@@ -29,8 +42,9 @@ var connectorSettings = []setting{
 	},
 	{
 		name: "connectors.allow", flag: "connectors-allow",
-		usage: "comma-separated allowlist of hosts (*.example.com), addresses and networks; empty allows all",
-		set:   listSetter(func(c *Config) *[]string { return &c.Connectors.Allow }),
+		usage: "comma-separated allowlist of hosts (*.example.com), addresses and networks; " +
+			"empty allows all, or with authentication all public addresses",
+		set: listSetter(func(c *Config) *[]string { return &c.Connectors.Allow }),
 	},
 	{
 		name: "connectors.deny", flag: "connectors-deny",

@@ -149,11 +149,8 @@ func (h *webhook) checkToken(ctx context.Context, c *webhookRequest, secrets *se
 	return nil
 }
 
-// checkClaim verifies that a claim, which may be a list, has one of the values of a property, if that property is set.
+// checkClaim verifies that a claim, which may be a list, has one of the values of a property.
 func (h *webhook) checkClaim(secrets *secretResolver, claim feel.Value, property string) error {
-	if h.properties[property] == "" {
-		return nil
-	}
 	expected, err := h.value(secrets, feel.VariablesOf(feel.NewContext()), property)
 	if err != nil {
 		return err

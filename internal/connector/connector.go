@@ -5,8 +5,6 @@ import (
 	"log/slog"
 	"net/http"
 
-	"golang.org/x/sync/semaphore"
-
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
@@ -19,6 +17,11 @@ type Options struct {
 	Proxies Proxies
 	Limit   int64 // maximum bytes of a response or webhook body; defaults to 4 MiB
 	Logger  *slog.Logger
+
+	// OwnIssuer is the OpenID Connect issuer of the server's own tokens, which are hidden from webhook expressions.
+	OwnIssuer string
+	// ResponseHeaders names the headers that webhook responses may have in addition to the default ones.
+	ResponseHeaders []string
 
 	// Substituted tracks the stores from which the gateway substitutes secrets in jobs, so that they can be redacted.
 	Substituted *secretstore.History
@@ -49,11 +52,13 @@ func Start(o Options) (*Connectors, error) {
 	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, substituted: o.Substituted,
 		models: &inputCache{cluster: o.Cluster}, sender: x}
 	in := &webhookHandler{
-		cluster:  o.Cluster,
-		secrets:  o.Secrets,
-		limit:    o.Limit,
-		inFlight: semaphore.NewWeighted(max(maxInFlightBytes, o.Limit)),
-		log:      o.Logger,
+		cluster:         o.Cluster,
+		secrets:         o.Secrets,
+		limit:           o.Limit,
+		budget:          newBodyBudget(o.Limit),
+		ownIssuer:       o.OwnIssuer,
+		responseHeaders: allowedResponseHeaders(o.ResponseHeaders),
+		log:             o.Logger,
 		webhooks: &webhookRegistry{
 			cluster: o.Cluster,
 			log:     o.Logger,

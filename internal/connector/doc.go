@@ -11,5 +11,7 @@
 //   - A request is built only from its element's input mappings, not from process variables with the same names.
 //   - EgressPolicy checks the resolved address of every connection, so DNS names and redirects cannot bypass it.
 //   - A webhook authenticates the caller before it triggers anything, and redacts the credentials from variables.
+//   - A webhook's expressions never see cookies or the server's own credentials (see visibleHeaders), and browsers
+//     cannot use its response as a script or as a page of the console's origin.
 //   - All body sizes and waits are bounded.
 package connector

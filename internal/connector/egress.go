@@ -17,7 +17,8 @@ import (
 type EgressPolicy struct {
 	Allow           Hosts    // if not empty, all other hosts are blocked
 	Deny            Hosts    // takes precedence over Allow
-	ManagementPorts []string // blocked ports of this machine
+	ManagementPorts []string // ports of this machine that are blocked regardless of Allow
+	IsPublicOnly    bool     // an empty Allow permits only public addresses
 }
 
 // Hosts is a set of host names and networks. A name with a leading dot matches subdomains.
@@ -82,6 +83,8 @@ var reserved = Hosts{networks: []netip.Prefix{
 	netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("198.51.100.0/24"),
 	netip.MustParsePrefix("203.0.113.0/24"), netip.MustParsePrefix("240.0.0.0/4"),
 	netip.MustParsePrefix("168.63.129.16/32"), netip.MustParsePrefix("2001:db8::/32"), netip.MustParsePrefix("fec0::/10"),
+	// These embed an IPv4 address, which may be private.
+	netip.MustParsePrefix("::/96"), netip.MustParsePrefix("64:ff9b:1::/48"), netip.MustParsePrefix("2002::/16"),
 }}
 
 // nat64Prefix is the range of IPv6 addresses that embed an IPv4 address in their last four bytes.
@@ -96,7 +99,15 @@ func (e *blockedError) Error() string {
 
 // dependsOnAddress reports whether the allowlist or denylist needs the address of host to decide.
 func (r *EgressPolicy) dependsOnAddress(host string) bool {
-	return r.Allow.hasAddressRules() && !r.Allow.hasName(host) || r.Deny.hasAddressRules()
+	return r.allowed().hasAddressRules() && !r.Allow.hasName(host) || r.Deny.hasAddressRules()
+}
+
+// allowed returns the allowlist that is in effect. It is empty if all hosts are allowed.
+func (r *EgressPolicy) allowed() Hosts {
+	if r.IsPublicOnly && r.Allow.empty() {
+		return Hosts{public: true}
+	}
+	return r.Allow
 }
 
 func (h Hosts) hasAddressRules() bool { return len(h.networks) > 0 || h.public }
@@ -122,6 +133,8 @@ func (r *EgressPolicy) check(host string, to netip.AddrPort) error {
 	switch {
 	case r.Deny.hasName(host) || r.Deny.hasAddress(address):
 		return &blockedError{host, "the host is in tutti.connectors.deny"}
+	case slices.Contains(r.ManagementPorts, strconv.Itoa(int(to.Port()))) && isLocalAddress(address):
+		return &blockedError{host, fmt.Sprintf("port %d of this machine is a management port", to.Port())}
 	case r.Allow.hasAddress(address):
 		return nil
 	case address.IsLinkLocalUnicast(), address.IsMulticast(), address.IsUnspecified(), metadata.hasAddress(address):
@@ -129,9 +142,9 @@ func (r *EgressPolicy) check(host string, to netip.AddrPort) error {
 			fmt.Sprintf(
 				"%s is a cloud metadata, link-local or non-unicast address; to permit it, add it to tutti.connectors.allow",
 				address)}
-	case slices.Contains(r.ManagementPorts, strconv.Itoa(int(to.Port()))) && isLocalAddress(address):
-		return &blockedError{host, fmt.Sprintf(
-			"port %d of this machine is a management port; to permit it, add the address to tutti.connectors.allow", to.Port())}
+	case r.Allow.empty() && r.IsPublicOnly && !r.allowed().hasAddress(address):
+		return &blockedError{host, "its address is not public; to permit it, list public and this host in " +
+			"tutti.connectors.allow"}
 	case !r.Allow.empty() && !named:
 		return &blockedError{host, "the host is not in tutti.connectors.allow"}
 	}
@@ -140,7 +153,7 @@ func (r *EgressPolicy) check(host string, to netip.AddrPort) error {
 
 // isLocalAddress reports whether address belongs to this machine.
 func isLocalAddress(address netip.Addr) bool {
-	if address.IsLoopback() {
+	if address.IsLoopback() || address.IsUnspecified() {
 		return true
 	}
 	all, err := net.InterfaceAddrs()

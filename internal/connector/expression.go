@@ -91,6 +91,17 @@ func entry(v feel.Value, names ...string) feel.Value {
 	return feel.Null
 }
 
+// mergeContexts returns the entries of both contexts, in linear time. Those of b take precedence.
+func mergeContexts(a, b feel.Value) feel.Value {
+	entries := make([]feel.Entry, 0, a.Len()+b.Len())
+	for _, context := range []feel.Value{a, b} {
+		for name, value := range context.Entries() {
+			entries = append(entries, feel.Entry{Key: name, Value: value})
+		}
+	}
+	return feel.NewContext(entries...)
+}
+
 // toString returns a string's content, "" for null, and the FEEL notation of other values.
 func toString(v feel.Value) string {
 	if text, ok := v.AsString(); ok {

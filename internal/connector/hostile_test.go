@@ -130,8 +130,13 @@ func TestEgressPolicy(t *testing.T) {
 			host: "[::ffff:7f00:1]",
 			want: "the host is in tutti.connectors.deny",
 		},
-		"the management address":             {own: port, host: "127.0.0.1", want: "is a management port"},
-		"the management address, if allowed": {own: port, allow: "127.0.0.1", host: "127.0.0.1"},
+		"the management address": {own: port, host: "127.0.0.1", want: "is a management port"},
+		"the management address, if allowed": {
+			own: port, allow: "127.0.0.1", host: "127.0.0.1", want: "is a management port",
+		},
+		"the management port of the unspecified address": {
+			own: port, allow: "0.0.0.0/0", host: "0.0.0.0", want: "is a management port",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := open(t, func(o *connector.Options) {

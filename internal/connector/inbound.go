@@ -14,8 +14,6 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/sync/semaphore"
-
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/feel"
 	"github.com/tutti-io/tutti/internal/secretstore"
@@ -24,10 +22,7 @@ import (
 // Path is the URL prefix of webhooks. The model's inbound.context property is the rest of the path.
 const Path = "/inbound/"
 
-const (
-	maxInFlightBytes = 64 << 20 // total size of the request bodies in progress
-	webhookTimeout   = 30 * time.Second
-)
+const webhookTimeout = 30 * time.Second
 
 // webhookHandler is the HTTP handler for all webhooks.
 type webhookHandler struct {
@@ -35,8 +30,11 @@ type webhookHandler struct {
 	secrets  secretstore.Store
 	webhooks *webhookRegistry
 	limit    int64
-	inFlight *semaphore.Weighted
+	budget   *bodyBudget
 	log      *slog.Logger
+
+	ownIssuer       string   // see Options.OwnIssuer
+	responseHeaders []string // the canonical names of the headers that models may set
 }
 
 // webhookRequest is a completely read webhook request.
@@ -65,9 +63,14 @@ func (in *webhookHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), webhookTimeout)
 	defer cancel()
 	secrets := &secretResolver{secrets: in.secrets}
+	setSandboxHeaders(w.Header())
 	reply, err := in.handle(ctx, w, r, secrets)
 	if err == nil {
-		reply.write(w)
+		if dropped := reply.write(w, in.responseHeaders); len(dropped) > 0 {
+			in.log.Warn("A webhook's response has headers that were not sent. Use a supported Content-Type, and add other "+
+				"headers to tutti.connectors.response-headers.",
+				"path", r.URL.Path, "headers", fmt.Sprintf("%.200s", secrets.redact(strings.Join(dropped, ", "))))
+		}
 		return
 	}
 	var problem *httpError
@@ -106,19 +109,12 @@ func (in *webhookHandler) handle(
 	if err := checkMethodAndOrigin(r); err != nil {
 		return nil, err
 	}
-	weight := r.ContentLength
-	if weight < 0 {
-		weight = in.limit
-	}
-	if weight > in.limit {
+	if r.ContentLength > in.limit {
 		return nil, in.bodyTooLarge()
 	}
-	if !in.inFlight.TryAcquire(weight) {
-		return nil, httpErrorf(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED",
-			"too many concurrent requests; the request was not processed, so retry it")
-	}
-	defer in.inFlight.Release(weight)
-	c, err := in.readRequest(w, r)
+	body := &budgetedReader{source: http.MaxBytesReader(w, r.Body, in.limit), budget: in.budget, address: clientAddress(r)}
+	defer body.release()
+	c, err := in.readRequest(r, body)
 	if err != nil {
 		return nil, err
 	}
@@ -142,12 +138,17 @@ func (in *webhookHandler) handle(
 	return response, nil
 }
 
-// checkMethodAndOrigin rejects probes (HEAD, OPTIONS) and cross-site browser requests. A link that a user clicks is
-// allowed, because approval links are opened from webmail.
+// checkMethodAndOrigin rejects probes (HEAD, OPTIONS), cross-site browser requests, and pages that load a webhook as a
+// script, image or other resource. A link that a user clicks is allowed, because approval links are opened from
+// webmail.
 func checkMethodAndOrigin(r *http.Request) error {
 	if !slices.Contains([]string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodDelete}, r.Method) {
 		return httpErrorf(http.StatusMethodNotAllowed, "METHOD_NOT_ALLOWED",
 			"webhooks accept GET, POST, PUT and DELETE, not %s", r.Method)
+	}
+	if use := r.Header.Get("Sec-Fetch-Dest"); use != "" && use != "empty" && use != "document" {
+		return httpErrorf(http.StatusForbidden, "FORBIDDEN",
+			"a page may not load a webhook as %.20q: use a link, or send the request from a server", use)
 	}
 	clicked := r.Method == http.MethodGet && r.Header.Get("Sec-Fetch-User") == "?1" &&
 		r.Header.Get("Sec-Fetch-Dest") == "document"
@@ -164,8 +165,12 @@ func (in *webhookHandler) bodyTooLarge() error {
 }
 
 // readRequest reads the body and converts the request for use in expressions.
-func (in *webhookHandler) readRequest(w http.ResponseWriter, r *http.Request) (*webhookRequest, error) {
-	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, in.limit))
+func (in *webhookHandler) readRequest(r *http.Request, source io.Reader) (*webhookRequest, error) {
+	body, err := io.ReadAll(source)
+	if errors.Is(err, errBudgetExhausted) {
+		return nil, httpErrorf(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED",
+			"%v; the request was not processed, so retry it", err)
+	}
 	var long *http.MaxBytesError
 	if errors.As(err, &long) {
 		return nil, in.bodyTooLarge()
@@ -173,10 +178,7 @@ func (in *webhookHandler) readRequest(w http.ResponseWriter, r *http.Request) (*
 	if err != nil {
 		return nil, httpErrorf(http.StatusBadRequest, "INVALID_ARGUMENT", "cannot read the body: %v", err)
 	}
-	var headers, params []feel.Entry
-	for name, values := range r.Header {
-		headers = append(headers, feel.Entry{Key: strings.ToLower(name), Value: feel.String(strings.Join(values, ", "))})
-	}
+	var params []feel.Entry
 	for name, values := range r.URL.Query() {
 		params = append(params, feel.Entry{Key: name, Value: feel.String(values[0])})
 	}
@@ -196,7 +198,7 @@ func (in *webhookHandler) readRequest(w http.ResponseWriter, r *http.Request) (*
 		http: r,
 		body: body,
 		value: feel.NewContext(feel.Entry{Key: "method", Value: feel.String(r.Method)}, feel.Entry{Key: "body", Value: value},
-			feel.Entry{Key: "headers", Value: feel.NewContext(headers...)},
+			feel.Entry{Key: "headers", Value: visibleHeaders(r.Header, in.ownIssuer)},
 			feel.Entry{Key: "params", Value: feel.NewContext(params...)}),
 	}, nil
 }
@@ -213,7 +215,7 @@ func (c *webhookRequest) redactCredentials(secrets *secretResolver) {
 	}
 	for _, key := range c.keys { // other secrets stay, because they could match ordinary data
 		c.value = c.value.With("body", mapStrings(entry(c.value, "body"), func(text string) string {
-			return strings.ReplaceAll(text, key, "***")
+			return strings.ReplaceAll(text, key, redacted)
 		}))
 	}
 }
@@ -244,19 +246,21 @@ func (c *webhookRequest) signedPayloads(scopes []string) (all [][]byte) {
 			if len(c.body) > 0 && entry(c.value, "body").Kind() != feel.KindContext {
 				continue // the body has no fields to sign
 			}
-			fields := entry(c.value, "body")
-			var names []string
-			for name := range fields.Entries() {
-				names = append(names, name)
-			}
-			slices.Sort(names)
-			for _, name := range names {
-				text += name + toString(entry(fields, name))
-			}
+			text += concatenateFields(entry(c.value, "body"))
 		}
 		all = append(all, []byte(text))
 	}
 	return all
+}
+
+// concatenateFields returns the names and values of a context without separators, sorted by name.
+func concatenateFields(fields feel.Value) string {
+	var text strings.Builder
+	for _, name := range slices.Sorted(slices.Values(fields.Keys())) {
+		text.WriteString(name)
+		text.WriteString(toString(entry(fields, name)))
+	}
+	return text.String()
 }
 
 // answerChallenge evaluates the verification expressions, with which senders such as Slack validate a webhook URL. It

@@ -88,9 +88,10 @@ func TestWebhookStartsProcess(t *testing.T) {
 inbound.method = post
 resultVariable = all
 resultExpression = ={id: request.body.id, page: request.params.page, kind: request.headers.kind}
-inbound.responseExpression = ={statusCode: 201, headers: {"X-Taken": "yes", "Set-Cookie": "a=b"}, body: {id: request.body.id, started: correlation.processInstanceKey != null}}`)
+inbound.responseExpression = ={statusCode: 201, headers: {"X-Request-Id": "yes", "Set-Cookie": "a=b"}, `+
+		`body: {id: request.body.id, started: correlation.processInstanceKey != null}}`)
 	header := o.expect("POST order?page=2", `{"id":5}`, `201 application/json {"id":5,"started":true}`, "Kind", "big")
-	if header.Get("X-Taken") != "yes" || header.Get("Set-Cookie") != "" ||
+	if header.Get("X-Request-Id") != "yes" || header.Get("Set-Cookie") != "" ||
 		!strings.Contains(header.Get("Content-Security-Policy"), "sandbox") {
 		t.Errorf("the response has the headers %v", header)
 	}
@@ -163,14 +164,14 @@ func TestWebhookAuthentication(t *testing.T) {
 		}
 		return "Bearer " + text
 	}
-	token := func(roles string, life time.Duration) string { return tokenWith(`"iss":"x"`, roles, life) }
+	token := func(roles string, life time.Duration) string { return tokenWith(`"iss":"x","aud":"a"`, roles, life) }
 	from := func(claims string) string { return tokenWith(claims, "", time.Hour) }
 	sign := func(secret, text string) string {
 		mac := hmac.New(sha256.New, []byte(secret))
 		mac.Write([]byte(text))
 		return hex.EncodeToString(mac.Sum(nil))
 	}
-	w := open(t, nil)
+	w := open(t, func(o *connector.Options) { o.OwnIssuer = "x" }) // a webhook can still verify such tokens
 	o := w.webhookClient(t)
 	signed := "inbound.shouldValidateHmac = enabled\ninbound.hmacSecret = {{secrets.KEY}}\ninbound.hmacHeader = " +
 		"X-Signature\ninbound.hmacAlgorithm = sha_256\n"
@@ -203,6 +204,7 @@ func TestWebhookAuthentication(t *testing.T) {
 			[]string{from(`"iss":"x","aud":"orders"`), from(`"iss":"x","aud":["other","orders"]`)},
 			[]string{from(`"iss":"y","aud":"orders"`), from(`"iss":"x","aud":"other"`), from(`"iss":"x"`)}},
 		"token": {"inbound.auth.type = JWT\ninbound.auth.jwt.jwkUrl = " + provider.URL +
+			"\ninbound.auth.jwt.issuer = x\ninbound.auth.jwt.audience = a" +
 			"\ninbound.auth.jwt.permissionsExpression = =roles\ninbound.auth.jwt.requiredPermissions = =[\"sell\"]",
 			"Authorization",
 			[]string{token("sell", time.Hour)}, []string{"", "Bearer x", token("buy", time.Hour), token("sell", -time.Hour),
@@ -308,12 +310,15 @@ func TestSignedGetRequestCannotCarryABody(t *testing.T) {
 }
 
 func TestWebhookWithUnsupportedSettingTriggersNothing(t *testing.T) {
+	const jwt = "inbound.auth.type = JWT\ninbound.auth.jwt.jwkUrl = https://login.test/keys\n"
 	var log bytes.Buffer
 	w := open(t, func(o *connector.Options) { o.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
 	for name, lines := range map[string]string{
 		"inbound.authorizationType":  "inbound.authorizationType = jwt",
 		"inbound.shouldValidateHmac": "inbound.shouldValidateHmac = true",
 		"synchronousResponse":        "synchronousResponse = true",
+		"inbound.auth.jwt.issuer":    jwt + "inbound.auth.jwt.audience = orders",
+		"inbound.auth.jwt.audience":  jwt + "inbound.auth.jwt.issuer = x",
 		"inbound.hmacScopes": "inbound.shouldValidateHmac = enabled\ninbound.hmacSecret = s\ninbound.hmacHeader = X\n" +
 			"inbound.hmacAlgorithm = sha_256\ninbound.hmacScopes = =[\"HEADERS\"]",
 	} {

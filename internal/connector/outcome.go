@@ -81,10 +81,7 @@ func (o *outcome) resultVariables() (feel.Value, error) {
 	if err != nil {
 		return out, modelError{err}
 	}
-	for name, value := range more.Entries() {
-		out = out.With(name, value)
-	}
-	return out, nil
+	return mergeContexts(out, more), nil
 }
 
 // errorExpressionScope returns the variables of the error expression: the result, the response and its fields, the job

@@ -27,6 +27,9 @@ type secretResolver struct {
 	sensitive []string // values to redact, longest first
 }
 
+// redacted replaces a sensitive value.
+const redacted = "***"
+
 // minRedactLength is the minimum length of a redacted value. Redacting shorter ones would garble ordinary text.
 const minRedactLength = 4
 
@@ -45,7 +48,7 @@ func (sr *secretResolver) markSensitive(value string) {
 // redact replaces all sensitive values in text with ***.
 func (sr *secretResolver) redact(text string) string {
 	for _, secret := range sr.sensitive {
-		text = strings.ReplaceAll(text, secret, "***")
+		text = strings.ReplaceAll(text, secret, redacted)
 	}
 	return text
 }

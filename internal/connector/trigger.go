@@ -61,10 +61,7 @@ func (h *webhook) resultVariables(c *webhookRequest) (client.Object, error) {
 	if err != nil {
 		return client.Object{}, err
 	}
-	for name, value := range v.Entries() {
-		out = out.With(name, value)
-	}
-	return toVariables(out), nil
+	return toVariables(mergeContexts(out, v)), nil
 }
 
 // publication builds the request that publishes the webhook's message.

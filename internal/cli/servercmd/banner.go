@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/connector"
 	"github.com/tutti-io/tutti/internal/gateway/docsite"
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
@@ -62,7 +61,7 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 		rows[1][1] = "PostgreSQL at " + s.database.String() + ", cached in " + s.cfg.Data
 	}
 	if s.connectors != nil {
-		rows = append(rows, [2]string{"webhooks", api + connector.Path})
+		rows = append(rows, [2]string{"webhooks", s.webhookURL()})
 	}
 	if s.grpcListener != nil {
 		rows = append(rows, [2]string{"gRPC", strings.TrimPrefix(management.URL(s.grpcListener.Addr()), "http://")})

@@ -28,6 +28,10 @@ func connectorOptions(cfg config.Config, secrets secretStores) (o connector.Opti
 	if o.Egress.Deny, err = connector.ParseHosts(cfg.Connectors.Deny); err != nil {
 		return o, fmt.Errorf("tutti.connectors.deny: %w", err)
 	}
+	if cfg.AuthMethod == "oidc" {
+		o.OwnIssuer = cfg.OIDC.Issuer
+	}
+	o.ResponseHeaders = cfg.Connectors.ResponseHeaders
 	o.Secrets, o.Substituted, o.Limit, o.Logger = secrets.all(), secrets.history, cfg.MaxBodySize, slog.Default()
 	return o, nil
 }
@@ -37,6 +41,7 @@ func (s *server) startConnectors(o connector.Options) (err error) {
 	if !s.cfg.Connectors.Enabled {
 		return nil
 	}
+	o.Egress.IsPublicOnly = s.authEnabled
 	for _, at := range []net.Listener{s.managementListener} {
 		if at == nil {
 			continue

@@ -59,7 +59,7 @@ func TestRESTConnectorRunsWithoutLoggingSecrets(t *testing.T) {
 			s, _ := startTestServer(t, func(cfg *config.Config) {
 				cfg.Auth, cfg.Connectors.Enabled = c.protection, true
 				if c.username != "" {
-					cfg.Admin = c.username + ":" + c.password
+					cfg.Admin, cfg.Connectors.Allow = c.username+":"+c.password, []string{"127.0.0.1"}
 				}
 			})
 			_, port, _ := net.SplitHostPort(s.apiListener.Addr().String())
@@ -98,6 +98,44 @@ func TestWebhookNeedsNoLoginButRejectsCrossOrigin(t *testing.T) {
 	without, _ := startTestServer(t, nil)
 	if status, _ := doRequest(t, http.DefaultClient, "POST", without.url()+"/inbound/hello", `{}`, "", ""); status != 404 {
 		t.Errorf("a server without connectors returns %d", status)
+	}
+}
+
+func TestWebhooksOnSeparateListener(t *testing.T) {
+	s, banner := startTestServer(t, func(c *config.Config) {
+		c.Connectors.Enabled, c.Connectors.Listen = true, "127.0.0.1:0"
+	})
+	deployGuideModel(t, s, "hello.bpmn", "", "")
+	separate := "http://" + s.webhookListener.Addr().String()
+	for url, want := range map[string]int{
+		separate + "/inbound/hello": 202, s.url() + "/inbound/hello": 404,
+		separate + "/v2/user-tasks/search": 404, separate + "/console/login": 404,
+	} {
+		if status, text := doRequest(t, http.DefaultClient, "POST", url, `{"name":"Bo"}`, "", ""); status != want {
+			t.Errorf("%s returns %d %s, want %d", url, status, text, want)
+		}
+	}
+	if !strings.Contains(banner, separate+"/inbound/") {
+		t.Errorf("the banner lacks the address of the webhooks:\n%s", banner)
+	}
+}
+
+// Replacing errorExpressionKey with returnErrorMessage in ask.bpmn ends the instance with any error as a variable.
+const (
+	errorExpressionKey = `key="errorExpression"`
+	returnErrorMessage = errorExpressionKey +
+		` value="=if error = null then null else ignoreError({why: error.message})" /><zeebe:header key="unused"`
+)
+
+func TestRESTConnectorWithAuthenticationNeedsAllowlistForLoopback(t *testing.T) {
+	s, _ := startTestServer(t, func(c *config.Config) {
+		c.Auth, c.Admin, c.Connectors.Enabled = config.On, "ada:secret", true
+	})
+	deployGuideModel(t, s, "ask.bpmn", "ada", "secret", "127.0.0.1:8080", s.apiListener.Addr().String(),
+		errorExpressionKey, returnErrorMessage)
+	if _, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances",
+		`{"processDefinitionId":"ask","awaitCompletion":true}`, "ada", "secret"); !strings.Contains(text, "is not public") {
+		t.Errorf("the instance ends with %s", text)
 	}
 }
 

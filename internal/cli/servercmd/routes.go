@@ -14,14 +14,12 @@ import (
 
 // withExtraRoutes adds the documentation, connector webhooks and MCP server to api. Other requests bypass the mux,
 // which would redirect unclean paths instead of letting the API return 404.
-func withExtraRoutes(
-	cfg config.Config, api http.Handler, connectors *connector.Connectors, build management.Build,
-) http.Handler {
+func withExtraRoutes(cfg config.Config, api, webhooks http.Handler, build management.Build) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle(docsite.Path, docsite.NewHandler())
 	mux.Handle(strings.TrimSuffix(docsite.Path, "/"), docsite.NewHandler()) // the mux would redirect without the base path
-	if connectors != nil {
-		mux.Handle(connector.Path, rest.Protect(allowedHosts(cfg), connectors.Webhooks()))
+	if webhooks != nil {
+		mux.Handle(connector.Path, webhooks)
 	}
 	if cfg.MCP {
 		mux.Handle(mcp.Path, rest.Protect(allowedHosts(cfg), mcp.NewHandler(api, build.Version)))

@@ -141,6 +141,10 @@ type server struct {
 	lifecycle          lifecycle
 	authEnabled        bool
 
+	webhookListener net.Listener // nil, like the next two fields, unless webhooks have their own address
+	webhooks        *http.Server
+	webhookGate     *startupGate
+
 	database *postgres.DB          // nil for a single node
 	joinErr  atomic.Pointer[error] // why a starting node cannot join its cluster
 
@@ -159,7 +163,7 @@ type server struct {
 func startServer(
 	ctx context.Context, build management.Build, cfg config.Config, level *slog.LevelVar,
 ) (_ *server, err error) {
-	s := &server{build: build, cfg: cfg, failed: make(chan error, 2), backupSlot: make(chan struct{}, 1)}
+	s := &server{build: build, cfg: cfg, failed: make(chan error, 3), backupSlot: make(chan struct{}, 1)}
 	defer func() {
 		if err != nil {
 			s.abortStart()
@@ -185,6 +189,9 @@ func startServer(
 		}
 	}
 	if err := s.listenGRPC(); err != nil {
+		return nil, err
+	}
+	if err := s.listenWebhooks(); err != nil {
 		return nil, err
 	}
 	registry := management.NewRegistry(build)
@@ -243,7 +250,7 @@ func startServer(
 	if err := s.startConnectors(connectors); err != nil {
 		return nil, err
 	}
-	routes := withExtraRoutes(cfg, handler, s.connectors, build)
+	routes := withExtraRoutes(cfg, handler, s.routeWebhooks(), build)
 	s.joinErr.Store(nil)
 	s.lifecycle.set(serving, cluster)
 	s.startBackupSchedule()
@@ -339,8 +346,11 @@ func (s *server) isExposed() bool {
 }
 
 // url returns the API's base URL for local clients.
-func (s *server) url() string {
-	at := management.URL(s.apiListener.Addr())
+func (s *server) url() string { return s.urlOf(s.apiListener) }
+
+// urlOf returns the base URL of a listener that uses the API's TLS settings.
+func (s *server) urlOf(listener net.Listener) string {
+	at := management.URL(listener.Addr())
 	if s.tls != nil {
 		at = strings.Replace(at, "http:", "https:", 1)
 	}
@@ -350,7 +360,7 @@ func (s *server) url() string {
 // allowedHosts returns the accepted Host headers: the configured names, the listen hosts and the machine's hostname.
 func allowedHosts(cfg config.Config) []string {
 	names := slices.Clone(cfg.AllowedHosts)
-	for _, address := range []string{cfg.Listen, cfg.Management} {
+	for _, address := range []string{cfg.Listen, cfg.Management, cfg.Connectors.Listen} {
 		if host, _, err := net.SplitHostPort(address); err == nil {
 			names = append(names, host)
 		}
@@ -382,6 +392,7 @@ func (s *server) stop() error {
 		s.backups.Close()
 	}
 	s.stopConnectors()
+	s.stopWebhooks(ctx)
 	calls := s.stopGRPC(ctx)
 	drained := make(chan error, 1)
 	go func() { drained <- s.api.Shutdown(ctx) }()
@@ -412,6 +423,7 @@ func (s *server) abortStart() {
 	now, cancel := context.WithCancel(context.Background())
 	cancel()
 	<-s.stopGRPC(now)
+	s.stopWebhooks(now)
 	if s.cluster != nil {
 		_ = s.cluster.Close(context.Background()) // the cause of the abort takes precedence
 	}
@@ -424,7 +436,7 @@ func (s *server) abortStart() {
 	if s.management != nil {
 		_ = s.management.Close()
 	}
-	for _, listener := range []net.Listener{s.apiListener, s.managementListener, s.grpcListener} {
+	for _, listener := range []net.Listener{s.apiListener, s.managementListener, s.grpcListener, s.webhookListener} {
 		if listener != nil {
 			_ = listener.Close()
 		}
