@@ -17,5 +17,9 @@ type SecretMap = secretstore.Map
 // SecretDirectory is a [SecretStore] that reads each secret from the file of that name in a directory.
 type SecretDirectory = secretstore.Directory
 
+// SecretRule assigns the secrets in Names to Tenants; "*" means all tenants, and a name may end in *. A secret without
+// a rule belongs to the tenant <default>. If Hosts is set, only the REST connector of the tutti binary receives them.
+type SecretRule = secretstore.Rule
+
 // ErrSecretNotFound is the error that a [SecretStore] returns for an unknown name.
 var ErrSecretNotFound = secretstore.ErrNotFound

@@ -113,6 +113,10 @@ type Options struct {
 	Secrets SecretStore
 	// JobOnlySecrets provides further secrets to job workers. The API does not list or reveal them.
 	JobOnlySecrets SecretStore
+	// SecretRules assigns secrets to tenants. Without a rule, only the tenant <default> can use a secret.
+	SecretRules []SecretRule
+	// BuiltInConnectors reserves the REST connector's jobs for the connectors of the tutti binary. It is not a stable API.
+	BuiltInConnectors bool
 
 	// Traces, if set, exports a span for each finished process instance, element, job and incident. Close it after closing
 	// the cluster.
@@ -302,6 +306,8 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		Provider:            c.provider,
 		Secrets:             o.Secrets,
 		JobOnlySecrets:      o.JobOnlySecrets,
+		SecretRules:         o.SecretRules,
+		BuiltInConnectors:   o.BuiltInConnectors,
 		Maintenance:         c.maintenance,
 		Logger:              o.Logger,
 	})

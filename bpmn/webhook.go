@@ -39,6 +39,15 @@ func (e *Element) CheckWebhook() error {
 	return nil
 }
 
+// WebhookPath returns the path below /inbound/ at which HTTP requests trigger e, an element of p. It returns "" if e is
+// not a webhook.
+func (p *Process) WebhookPath(e *Element) string {
+	if e.property("inbound.type") != WebhookType || e.Message == nil && e != p.NoneStart {
+		return ""
+	}
+	return strings.Trim(e.property("inbound.context"), "/")
+}
+
 // property returns the trimmed value of the last property with a name, or "".
 func (e *Element) property(name string) string {
 	for _, p := range slices.Backward(e.Properties) {

@@ -87,12 +87,20 @@ func (c *compiler) variable(name string) evalFunc {
 	}
 	return func(ev *evaluation, f *frame) Value {
 		for _, at := range list {
-			if v, ok := at.read(f, name); ok {
+			if v, ok := at.read(f, name); ok && (at.kind != scopeItem || !ev.isReserved(name)) {
 				return v
 			}
 		}
 		return outermost(ev, f)
 	}
+}
+
+// isReserved reports whether Environment.Reserved defines name.
+func (ev *evaluation) isReserved(name string) (ok bool) {
+	if ev.env.Reserved != nil {
+		_, ok = ev.env.Reserved.Lookup(name)
+	}
+	return ok
 }
 
 // read returns the value of name in the candidate slot, if present.

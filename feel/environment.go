@@ -36,8 +36,8 @@ type Environment struct {
 	Seed      uint64 // seeds random number() and uuid(); 0 picks a random seed
 	Input     *Value // the implicit input of unary tests, `?`
 
-	// Fallback optionally resolves names that the evaluation's Variables lack.
-	Fallback Variables
+	// Reserved optionally defines names that data cannot hide: neither Variables nor the entries of a filtered item.
+	Reserved Variables
 
 	// Functions optionally resolves host functions by name and argument count. They override built-in functions, but not
 	// functions defined in the expression.

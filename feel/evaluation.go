@@ -247,9 +247,12 @@ func (ev *evaluation) global(i int) (Value, bool) {
 	s := &ev.slots[i]
 	if s.state == slotUnresolved {
 		ev.saveBudget()
-		v, ok := ev.vars.Lookup(ev.names[i])
-		if !ok && ev.env.Fallback != nil {
-			v, ok = ev.env.Fallback.Lookup(ev.names[i])
+		v, ok := Null, false
+		if ev.env.Reserved != nil {
+			v, ok = ev.env.Reserved.Lookup(ev.names[i])
+		}
+		if !ok {
+			v, ok = ev.vars.Lookup(ev.names[i])
 		}
 		ev.loadBudget()
 		if s = &ev.slots[i]; ok {

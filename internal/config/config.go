@@ -144,7 +144,8 @@ func Load(from Sources) (Config, []Warning, error) {
 			return Config{}, nil, fmt.Errorf("--%s: %w", s.flag, err)
 		}
 	}
-	err = errors.Join(c.validateSecurity(), c.validateCluster(), c.completeStores(env), c.validateExporters())
+	err = errors.Join(c.validateSecurity(), c.validateCluster(), c.completeStores(env), c.validateExporters(),
+		c.validateSecretRules())
 	if err != nil {
 		return Config{}, nil, err
 	}
@@ -212,11 +213,12 @@ func applyKey(c *Config, k key) (warning string, err error) {
 		}
 		return "", nil
 	}
-	if handled, err := c.applyExporterKey(k); handled {
-		if err != nil {
+	for _, applyGroup := range []func(key) (bool, error){c.applyExporterKey, c.applySecretRuleKey} {
+		if handled, err := applyGroup(k); err != nil {
 			return "", fmt.Errorf("%s: %s: %w", k.source, k.name, err)
+		} else if handled {
+			return "", nil
 		}
-		return "", nil
 	}
 	if warning, ok := c.applyListenerKey(k); ok {
 		return warning, nil

@@ -82,7 +82,8 @@ func (w *walker) walk(node *yaml.Node, name string, depth int) error {
 		return w.errorf(node, "expected at most %d keys and levels in all", maxYAMLNodes)
 	}
 	isEmpty := node.Tag == "!!null" || node.Value == "" && len(node.Content) == 0
-	if isEmpty && exporterFilterPattern.MatchString(normalize(name)) {
+	if key := normalize(name); isEmpty &&
+		(exporterFilterPattern.MatchString(key) || secretHostsPattern.MatchString(key)) {
 		return w.errorf(node, `%s: expected a list of values, or "*" for all, found an empty one`, name)
 	}
 	switch node.Kind {

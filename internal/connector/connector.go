@@ -5,18 +5,20 @@ import (
 	"log/slog"
 	"net/http"
 
+	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
 // Options configures the connector runtime.
 type Options struct {
-	Cluster *client.Client // needs the permissions of the connectors role
-	Secrets secretstore.Store
-	Egress  EgressPolicy
-	Proxies Proxies
-	Limit   int64 // maximum bytes of a response or webhook body; defaults to 4 MiB
-	Logger  *slog.Logger
+	Cluster     *client.Client // needs the permissions of the connectors role
+	Secrets     secretstore.Store
+	SecretRules secretstore.Rules // see CheckSecretHosts
+	Egress      EgressPolicy
+	Proxies     Proxies
+	Limit       int64 // maximum bytes of a response or webhook body; defaults to 4 MiB
+	Logger      *slog.Logger
 
 	// OwnIssuer is the OpenID Connect issuer of the server's own tokens, which are hidden from webhook expressions.
 	OwnIssuer string
@@ -49,11 +51,12 @@ func Start(o Options) (*Connectors, error) {
 		o.Secrets = secretstore.Map{}
 	}
 	x := newHTTPSender(newProxyRouter(&o.Egress, o.Proxies), o.Limit)
-	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, substituted: o.Substituted,
+	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, rules: o.SecretRules, substituted: o.Substituted,
 		models: &inputCache{cluster: o.Cluster}, sender: x}
 	in := &webhookHandler{
 		cluster:         o.Cluster,
 		secrets:         o.Secrets,
+		rules:           o.SecretRules,
 		limit:           o.Limit,
 		budget:          newBodyBudget(o.Limit),
 		ownIssuer:       o.OwnIssuer,
@@ -65,8 +68,8 @@ func Start(o Options) (*Connectors, error) {
 			keys:    &http.Client{Transport: x.http.Transport, Timeout: defaultTimeout},
 		},
 	}
-	worker := o.Cluster.NewWorker(JobType, c.handle, client.Concurrency(concurrency), client.WorkerName("connectors"),
-		client.AssignedTenants())
+	worker := o.Cluster.NewWorker(bpmn.RESTConnectorType, c.handle, client.Concurrency(concurrency),
+		client.WorkerName("connectors"), client.AssignedTenants())
 	if err := worker.Start(context.Background()); err != nil {
 		return nil, err
 	}

@@ -28,6 +28,7 @@ const webhookTimeout = 30 * time.Second
 type webhookHandler struct {
 	cluster  *client.Client
 	secrets  secretstore.Store
+	rules    secretstore.Rules
 	webhooks *webhookRegistry
 	limit    int64
 	budget   *bodyBudget
@@ -62,7 +63,7 @@ func httpErrorf(status int, title, detail string, args ...any) error {
 func (in *webhookHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), webhookTimeout)
 	defer cancel()
-	secrets := &secretResolver{secrets: in.secrets}
+	secrets := &secretResolver{rules: in.rules, isForWebhook: true}
 	setSandboxHeaders(w.Header())
 	reply, err := in.handle(ctx, w, r, secrets)
 	if err == nil {
@@ -106,6 +107,7 @@ func (in *webhookHandler) handle(
 		return nil, httpErrorf(http.StatusNotFound, "NOT_FOUND",
 			"no process has a webhook at %q: deploy a model whose latest version has one", path)
 	}
+	secrets.secrets = in.rules.ForTenant(in.secrets, all[0].process.TenantID)
 	if err := checkMethodAndOrigin(r); err != nil {
 		return nil, err
 	}

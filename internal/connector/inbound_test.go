@@ -281,12 +281,6 @@ func TestHostileRequests(t *testing.T) {
 	// a clicked link
 	o.expect("GET taken", "", "200", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document", "Sec-Fetch-User", "?1")
 
-	w.deployWebhook("second", "inbound.context = taken") // the newer process cannot take over the path
-	w.deployWebhook("first", "inbound.context = taken")
-	o.expect("POST taken", "", "200")
-	if n := len(w.Instances("second")); n != 0 {
-		t.Errorf("%d requests went to the newer process", n)
-	}
 	w.deployWebhook("third", "inbound.context = ask\ninbound.verificationExpression = =if request.body.challenge != "+
 		"null then {body: request.body.challenge} else null\nresultExpression = =5")
 	o.expect("POST ask", `{"challenge":"42"}`, "200 text/plain; charset=utf-8 42")

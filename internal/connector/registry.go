@@ -96,6 +96,8 @@ func (w *webhookRegistry) reload(ctx context.Context) error {
 	latest := client.ProcessDefinitionSearchQuery{
 		Page:   client.Limit(1_000),
 		Filter: client.ProcessDefinitionFilter{IsLatestVersion: client.Some(true)},
+		Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Asc(
+			client.ProcessDefinitionSortByProcessDefinitionKey)},
 	}
 	for definition, err := range w.cluster.AllProcessDefinitions(ctx, latest) {
 		if err != nil {
@@ -114,8 +116,9 @@ func (w *webhookRegistry) reload(ctx context.Context) error {
 		}
 		known[key] = all
 		for _, h := range all {
-			if paths[h.path], err = w.resolveConflict(ctx, paths[h.path], h); err != nil {
-				return err
+			// The engine gives a path to one process. Should two have it all the same, the older definition keeps it.
+			if others := paths[h.path]; len(others) == 0 || others[0].process.ProcessDefinitionKey == key {
+				paths[h.path] = append(others, h)
 			}
 		}
 	}
@@ -150,52 +153,4 @@ func (w *webhookRegistry) loadDefinition(
 		w.log.Warn("Ignoring the webhooks of an invalid model.", "process", definition.ProcessDefinitionID, "error", err)
 	}
 	return all, nil
-}
-
-// resolveConflict adds h to the webhooks of its path. If two processes use the path, the older one keeps it, so that a
-// deployment cannot hijack requests.
-func (w *webhookRegistry) resolveConflict(ctx context.Context, existing []*webhook, h *webhook) ([]*webhook, error) {
-	if len(existing) == 0 || existing[0].process.ProcessDefinitionKey == h.process.ProcessDefinitionKey {
-		return append(existing, h), nil
-	}
-	before, err := w.firstVersionKey(ctx, existing[0].process)
-	if err != nil {
-		return nil, err
-	}
-	after, err := w.firstVersionKey(ctx, h.process)
-	if err != nil {
-		return nil, err
-	}
-	first, second := existing, []*webhook{h}
-	if isOlderKey(after, before) {
-		first, second = second, first
-	}
-	w.log.Warn("Two processes have a webhook at the same path. The older process gets the requests: give the other one "+
-		"another path.",
-		"path", h.path, "process", first[0].process.ProcessDefinitionID, "other", second[0].process.ProcessDefinitionID)
-	return first, nil
-}
-
-// firstVersionKey returns the key of the oldest version of a process.
-func (w *webhookRegistry) firstVersionKey(
-	ctx context.Context, secrets client.ProcessDefinitionResult,
-) (client.ProcessDefinitionKey, error) {
-	oldest, err := w.cluster.SearchProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
-		Page: client.Limit(1),
-		Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Asc(
-			client.ProcessDefinitionSortByProcessDefinitionKey)},
-		Filter: client.ProcessDefinitionFilter{
-			ProcessDefinitionID: client.Eq(secrets.ProcessDefinitionID),
-			TenantID:            secrets.TenantID,
-		},
-	})
-	if err != nil || len(oldest.Items) == 0 {
-		return secrets.ProcessDefinitionKey, err
-	}
-	return oldest.Items[0].ProcessDefinitionKey, nil
-}
-
-// isOlderKey compares two keys numerically.
-func isOlderKey(a, b client.ProcessDefinitionKey) bool {
-	return len(a) < len(b) || len(a) == len(b) && a < b
 }

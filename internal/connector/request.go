@@ -238,6 +238,9 @@ func (r *request) build(ctx context.Context, secrets *secretResolver) (*http.Req
 	if err := r.addCredentials(out, query, secrets); err != nil {
 		return nil, err
 	}
+	if err := secrets.checkDestination(out); err != nil {
+		return nil, err
+	}
 	if len(query) > 0 {
 		out.URL.RawQuery = strings.TrimPrefix(out.URL.RawQuery+"&"+query.Encode(), "&")
 	}

@@ -23,8 +23,11 @@ import (
 // must equal the model's. For an expression, the model's references are replaced with random markers and the expression
 // is evaluated again: only markers in that result are resolved.
 type secretResolver struct {
-	secrets   secretstore.Store
-	sensitive []string // values to redact, longest first
+	secrets      secretstore.Store // of one tenant
+	rules        secretstore.Rules
+	isForWebhook bool
+	restricted   []string // names of the used secrets that may be sent only to certain hosts
+	sensitive    []string // values to redact, longest first
 }
 
 // redacted replaces a sensitive value.

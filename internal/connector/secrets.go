@@ -55,12 +55,15 @@ func (sr *secretResolver) lookup(name string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("the secret %s cannot be read: %w", name, err)
 	}
+	if err := sr.noteUse(name); err != nil {
+		return "", err
+	}
 	sr.markSensitive(value)
 	return value, nil
 }
 
-// withSecretContext adds the secrets that e refers to as camunda.secrets.NAME to vars. They take precedence over a
-// variable named camunda. If some cannot be read, it returns an error together with the others.
+// withSecretContext adds the secrets that e refers to as camunda.secrets.NAME to vars. As in the engine, a variable
+// named camunda is not visible. If some cannot be read, it returns an error together with the others.
 func (sr *secretResolver) withSecretContext(e *feel.Expression, vars feel.Variables) (_ feel.Variables, err error) {
 	values := feel.NewContext()
 	for _, r := range e.References(secret.Root) {
@@ -70,7 +73,7 @@ func (sr *secretResolver) withSecretContext(e *feel.Expression, vars feel.Variab
 		}
 	}
 	return feel.VariablesFunc(func(name string) (feel.Value, bool) {
-		if name == secret.Root && values.Len() > 0 {
+		if name == secret.Root {
 			return feel.NewContext(feel.Entry{Key: "secrets", Value: values}), true
 		}
 		return vars.Lookup(name)
@@ -109,5 +112,5 @@ type unknownSecret string
 func (name unknownSecret) Error() string {
 	return fmt.Sprintf("the secret %s is not defined: add it to tutti.secrets.directory or the file "+
 		"tutti.connectors.secrets, or set it in the server's environment with the prefix from "+
-		"tutti.connectors.secret-prefix", string(name))
+		"tutti.connectors.secret-prefix; for a tenant other than <default>, also add it to tutti.secrets.rules", string(name))
 }

@@ -28,13 +28,13 @@ func webhooksOf(
 	p *bpmn.Process, definition client.ProcessDefinitionResult, keys *http.Client,
 ) (all []*webhook, err error) {
 	for _, el := range p.Elements {
-		h := &webhook{process: definition, element: el.ID, properties: map[string]string{}, message: el.Message}
+		path := p.WebhookPath(el)
+		if path == "" {
+			continue
+		}
+		h := &webhook{process: definition, element: el.ID, path: path, properties: map[string]string{}, message: el.Message}
 		for _, property := range el.Properties {
 			h.properties[property.Name] = strings.TrimSpace(property.Value)
-		}
-		h.path = strings.Trim(h.properties["inbound.context"], "/")
-		if h.properties["inbound.type"] != bpmn.WebhookType || h.path == "" || el.Message == nil && el != p.NoneStart {
-			continue
 		}
 		h.unsupported = el.CheckWebhook()
 		h.needsCorrelationKey = el.Message != nil && !el.Message.CorrelationKey.IsZero()

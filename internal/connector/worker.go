@@ -10,11 +10,9 @@ import (
 
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/secret"
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
-
-// JobType is the job type of the HTTP connector.
-const JobType = "io.camunda:http-json:1"
 
 // concurrency is the maximum number of concurrent outbound requests.
 const concurrency = 32
@@ -23,6 +21,7 @@ const concurrency = 32
 type httpWorker struct {
 	cluster     *client.Client
 	secrets     secretstore.Store
+	rules       secretstore.Rules
 	substituted *secretstore.History
 	models      *inputCache
 	sender      *httpSender
@@ -30,7 +29,7 @@ type httpWorker struct {
 
 // handle is the job handler.
 func (c *httpWorker) handle(ctx context.Context, job *client.Job) (client.Object, error) {
-	secrets := &secretResolver{secrets: c.secrets}
+	secrets := &secretResolver{secrets: c.rules.ForTenant(c.secrets, job.TenantID), rules: c.rules}
 	o := &outcome{job: job, secrets: secrets, limit: c.sender.limit}
 	if err := job.CustomHeaders.Decode(&o.headers); err != nil {
 		return client.Object{}, err
@@ -70,7 +69,7 @@ func (c *httpWorker) execute(ctx context.Context, job *client.Job, secrets *secr
 	case a.status >= 300, r.format.isDefault(): // a redirect's body is not the resource
 		return response, nil
 	case r.format.choice == formatDocument:
-		return c.storeDocument(ctx, r, a, response)
+		return c.storeDocument(ctx, fileNameOf(secrets.redact(r.url)), a, response)
 	}
 	body, err := r.format.decode(a.body)
 	return response.With("body", body), err
@@ -82,7 +81,13 @@ func (c *httpWorker) inputs(ctx context.Context, job *client.Job, secrets *secre
 	if err != nil {
 		return feel.Null, err
 	}
-	inputs, err := secrets.resolveInputs(mappings, feel.TrustedJSON(job.Variables.Raw()))
+	variables := feel.TrustedJSON(job.Variables.Raw())
+	for _, name := range secret.ListedNames(variables) {
+		if err := secrets.noteUse(name); err != nil {
+			return feel.Null, err
+		}
+	}
+	inputs, err := secrets.resolveInputs(mappings, variables)
 	if c.substituted != nil && slices.ContainsFunc(mappings, mayReadSecrets) {
 		secrets.markSubstituted(c.substituted, inputs)
 	}
@@ -126,9 +131,9 @@ func (c *httpWorker) authorize(ctx context.Context, r *request, secrets *secretR
 
 // storeDocument uploads the response body and replaces it with a document reference.
 func (c *httpWorker) storeDocument(
-	ctx context.Context, r *request, a *httpResponse, response feel.Value,
+	ctx context.Context, name string, a *httpResponse, response feel.Value,
 ) (feel.Value, error) {
-	file := client.FileOf(fileNameOf(r.url), a.body)
+	file := client.FileOf(name, a.body)
 	if kind := a.header.Get("Content-Type"); kind != "" {
 		file = file.WithType(kind)
 	}

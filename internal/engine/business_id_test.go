@@ -211,13 +211,13 @@ func TestProcessInstanceContext(t *testing.T) {
 	d := newCommandDriver(t, 5, `process p
 start s -> call c process=q businessid=child no-parent in.a="=camunda.processInstance"
 process q
-start qs -> script x expr="=camunda.processInstance" result=b -> user u in.camunda="=1" in.c="=camunda"
+start qs -> script x expr="=camunda.processInstance" result=b -> user u in.camunda="=1" in.c="=camunda.vars.env"
 boundary m on u message=m key="=camunda.processInstance.key" -> end e`)
 	d.send(5, &engine.CreateInstance{ProcessID: "p"}) // its keys exceed 2^53
 	d.wait(0)
 	parent, child := d.activeRoots()[0], d.expectActive("- child")
 	a := fmt.Sprintf(`a={"key":%d,"businessId":null}`, parent)
-	expectRecords(d, fmt.Sprintf(`%s %s b={"key":%d,"businessId":"child"} camunda=1 c=1`, a, a, child),
+	expectRecords(d, fmt.Sprintf(`%s %s b={"key":%d,"businessId":"child"} camunda=1 c={}`, a, a, child),
 		func(v *record.Variable) string { return v.Name + "=" + string(v.Value) })
 	d.accept(&engine.CorrelateMessage{Name: "m", CorrelationKey: fmt.Sprint(child)})
 }

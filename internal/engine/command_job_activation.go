@@ -131,6 +131,9 @@ func (h *activationBuilder) add(tx *Tx, j *record.Job) bool {
 		tx.State.PutJob(j)
 		return true
 	}
+	if tx.Jobs.withholdIfInputsChanged(j) {
+		return true
+	}
 	vars, f := tx.Variables.visible(j.ElementInstance, h.Fetch)
 	size := len(vars)
 	if f != nil {

@@ -5,7 +5,8 @@ import (
 	"github.com/tutti-io/tutti/internal/secret"
 )
 
-// ContextRoot is the name of the context that the engine provides to expressions. A variable of that name hides it.
+// ContextRoot is the name of the context that the engine provides to expressions. Expressions cannot read a variable of
+// that name: any caller could otherwise replace a URL or a limit that the model keeps in a cluster variable.
 const ContextRoot = secret.Root
 
 // ExpressionOrigin identifies where an expression is evaluated, which determines the value of ContextRoot.
@@ -52,6 +53,9 @@ type contextSource struct {
 func (s contextSource) Lookup(name string) (feel.Value, bool) {
 	if name != ContextRoot {
 		return feel.Null, false
+	}
+	if given, ok := s.vars.(variablesWithContext); ok {
+		return given.context, true
 	}
 	origin := ExpressionOrigin{Tenant: DefaultTenant}
 	if vars, ok := s.vars.(originVariables); ok {

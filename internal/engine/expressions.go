@@ -28,7 +28,7 @@ const (
 func (ex *Expressions) environment(vars feel.Variables, names []string) *feel.Environment {
 	env := ex.baseEnvironment()
 	if names == nil || slices.Contains(names, ContextRoot) {
-		env.Fallback = contextSource{ex.tx, vars}
+		env.Reserved = contextSource{ex.tx, vars}
 	}
 	return env
 }

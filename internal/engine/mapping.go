@@ -47,10 +47,14 @@ func (vs *Variables) mapInputs(n *Node, mappings []bpmn.Mapping, source originVa
 		}
 		vs.write(n, name, old, next)
 	})
-	if f == nil {
-		vs.storeSecretBindings(n, &results)
+	if f != nil {
+		return f
 	}
-	return f
+	vs.storeSecretBindings(n, &results)
+	if len(mappings) == len(n.Element.Inputs) { // otherwise a target has kept an overwritten value
+		vs.storeInputDigest(n)
+	}
+	return nil
 }
 
 // variablesBeforeInputs is the view of an element's variables without the results of its input mappings.

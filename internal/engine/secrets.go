@@ -53,18 +53,10 @@ func (ex *Expressions) evaluateMapping(m *bpmn.Mapping, results *mappingResults)
 	return plain, nil
 }
 
-// variablesWithContext adds a given value of ContextRoot to variables, unless one of them has that name.
+// variablesWithContext are variables for which contextSource provides a given value of ContextRoot.
 type variablesWithContext struct {
-	variables feel.Variables
-	context   feel.Value
-}
-
-// Lookup implements feel.Variables.
-func (s variablesWithContext) Lookup(name string) (feel.Value, bool) {
-	if v, ok := s.variables.Lookup(name); ok || name != ContextRoot {
-		return v, ok
-	}
-	return s.context, true
+	feel.Variables
+	context feel.Value
 }
 
 // storeSecretBindings replaces the bindings of the variables that input mappings have just written to n.

@@ -12,6 +12,7 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/connector"
 	"github.com/tutti-io/tutti/internal/gateway/local"
+	"github.com/tutti-io/tutti/internal/gateway/rest"
 )
 
 // connectorOptions validates the connector settings.
@@ -31,7 +32,7 @@ func connectorOptions(cfg config.Config, secrets secretStores) (o connector.Opti
 	if cfg.AuthMethod == "oidc" {
 		o.OwnIssuer = cfg.OIDC.Issuer
 	}
-	o.ResponseHeaders = cfg.Connectors.ResponseHeaders
+	o.ResponseHeaders, o.SecretRules = cfg.Connectors.ResponseHeaders, secrets.rules
 	o.Secrets, o.Substituted, o.Limit, o.Logger = secrets.all(), secrets.history, cfg.MaxBodySize, slog.Default()
 	return o, nil
 }
@@ -53,7 +54,7 @@ func (s *server) startConnectors(o connector.Options) (err error) {
 	o.Cluster, err = client.New(client.WithoutEnvironment(), client.WithAuth(client.NoAuth()),
 		client.WithLogger(slog.Default()), client.WithMaxResponseSize(1<<30),
 		client.WithHTTPClient(&http.Client{
-			Transport: local.Transport{Handler: s.cluster.InternalHandler("connectors", "connectors")},
+			Transport: local.Transport{Handler: s.cluster.InternalHandler("connectors", rest.ConnectorRole)},
 		}))
 	if err != nil {
 		return err

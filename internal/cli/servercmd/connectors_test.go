@@ -2,11 +2,13 @@ package servercmd
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"log/slog"
 	"mime/multipart"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"strings"
 	"testing"
@@ -136,6 +138,37 @@ func TestRESTConnectorWithAuthenticationNeedsAllowlistForLoopback(t *testing.T) 
 	if _, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances",
 		`{"processDefinitionId":"ask","awaitCompletion":true}`, "ada", "secret"); !strings.Contains(text, "is not public") {
 		t.Errorf("the instance ends with %s", text)
+	}
+}
+
+// The model does not name the secret, so the connector must learn from the gateway that the job has it.
+func TestRESTConnectorChecksHostsOfSecretFromClusterVariable(t *testing.T) {
+	t.Setenv("SECRET_SHOP", "c4nary")
+	shop := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		fmt.Fprintf(w, `{"gatewayVersion": %q}`, r.Header.Get("Authorization"))
+	}))
+	defer shop.Close()
+	s, _ := startTestServer(t, func(c *config.Config) {
+		c.Auth, c.Admin = config.On, "ada:secret"
+		c.Connectors.Enabled, c.Connectors.Allow = true, []string{"127.0.0.1"}
+		c.Secrets.Rules = []config.SecretRule{{Names: []string{"SHOP"}, Hosts: []string{"localhost"}}}
+	})
+	post := func(path, body string) string {
+		_, text := doRequest(t, http.DefaultClient, "POST", s.url()+path, body, "ada", "secret")
+		return text
+	}
+	post("/v2/cluster-variables/global", `{"name":"TOKEN","kind":"SECRET_REFERENCE","value":"camunda.secrets.SHOP"}`)
+	_, port, _ := net.SplitHostPort(shop.Listener.Addr().String())
+	for host, want := range map[string]string{"localhost": "Bearer c4nary", "127.0.0.1": "may be sent only to localhost"} {
+		deployGuideModel(t, s, "ask.bpmn", "ada", "secret", "127.0.0.1:8080", host+":"+port,
+			`source="noAuth" target="authentication.type"`, `source="bearer" target="authentication.type" />`+
+				`<zeebe:input source="=camunda.vars.env.TOKEN" target="authentication.token"`,
+			errorExpressionKey, returnErrorMessage)
+		text := post("/v2/process-instances", `{"processDefinitionId":"ask","awaitCompletion":true,`+
+			`"variables":{"camunda":{"substitutedSecrets":{}}}}`)
+		if !strings.Contains(text, want) {
+			t.Errorf("with the host %s, the instance ends with %s", host, text)
+		}
 	}
 }
 

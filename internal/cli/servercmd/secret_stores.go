@@ -5,12 +5,14 @@ import (
 	"fmt"
 
 	"github.com/tutti-io/tutti/internal/config"
+	"github.com/tutti-io/tutti/internal/connector"
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
 // secretStores holds the server's secrets, separated by whether the API can list and reveal them.
 type secretStores struct {
 	revealable, jobOnly secretstore.Chain
+	rules               secretstore.Rules
 	history             *secretstore.History // the values read from both; nil without connectors
 }
 
@@ -34,6 +36,12 @@ func openSecretStores(ctx context.Context, cfg config.Config, environ []string) 
 	}
 	if cfg.Secrets.ExposeConnectorSecrets {
 		s = secretStores{revealable: s.all()}
+	}
+	for _, r := range cfg.Secrets.Rules {
+		s.rules = append(s.rules, secretstore.Rule(r))
+	}
+	if err := connector.CheckSecretHosts(s.rules); err != nil {
+		return s, fmt.Errorf("tutti.secrets.rules: %w", err)
 	}
 	if cfg.Connectors.Enabled {
 		s.history = &secretstore.History{}

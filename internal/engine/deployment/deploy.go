@@ -28,6 +28,9 @@ func (c *Deploy) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejectio
 	if r := c.checkStartTimers(tx); r != nil {
 		return nil, r
 	}
+	if r := c.checkWebhookPaths(tx); r != nil {
+		return nil, r
+	}
 	key := tx.NewKey()
 	in := &Install{Key: key}
 	out := &Deployed{Key: key, Tenant: c.Tenant}
@@ -98,6 +101,9 @@ func deployProcesses(tx *engine.Tx, c *Deploy, f *File, renew bool, in *Install,
 		}
 		if p.StartForm != nil && p.StartForm.ID.Static {
 			d.StartFormID = p.StartForm.ID.Source
+		}
+		for _, path := range webhookPaths(p) {
+			tx.State.Deployments.ClaimWebhookPath(path, d.Key)
 		}
 		model := &engine.Model{Definition: d, Process: p}
 		d.Agents = tx.Agents.NewDefinitions(model)

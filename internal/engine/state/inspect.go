@@ -85,6 +85,7 @@ var tableNames = map[table]string{
 	tableBusinessID:           "business-id",
 	tableBusinessIDWaiter:     "business-id-waiter",
 	tableSubByBusinessID:      "message-subscription-by-business-id",
+	tableWebhookPath:          "webhook-path",
 	tableInstanceByDefinition: "instance-by-definition",
 	tableDecision:             "decision",
 	tableDecisionByVersion:    "decision-by-version",

@@ -91,6 +91,8 @@ type Instance struct {
 	// MigratedListeners holds the job types of the execution listeners that had started in the current stage before a
 	// migration. Listener does not count them, and is -1 while the last of them runs.
 	MigratedListeners []string
+	// InputDigest identifies the input mappings of a REST connector task with secrets and the values that they produced.
+	InputDigest []byte
 }
 
 // ScanState is the state of a scope's multi-step scan of inclusive joins. The numbers are stored.
@@ -144,10 +146,12 @@ func (i *Instance) Fields(c *codec.Codec) {
 	c.Bytes(&i.Inherited)
 	c.Strings(&i.UnmappedResults)
 	// The last fields are rarely set and otherwise omitted. Extend the condition when appending a field.
-	if c.Reading() || len(i.Secrets) > 0 || i.OutputOverwritten || len(i.MigratedListeners) > 0 {
+	if c.Reading() || len(i.Secrets) > 0 || i.OutputOverwritten || len(i.MigratedListeners) > 0 ||
+		len(i.InputDigest) > 0 {
 		codec.Slice(c, &i.Secrets, secretBindingFields)
 		c.Bool(&i.OutputOverwritten)
 		c.Strings(&i.MigratedListeners)
+		c.Bytes(&i.InputDigest)
 	}
 }
 

@@ -95,6 +95,7 @@ const (
 	tableActivatableLeased    table = 70
 	tableBusinessIDWaiter     table = 71
 	tableSubByBusinessID      table = 72
+	tableWebhookPath          table = 73
 	tableAgent                table = 90
 	tableAgentByElement       table = 91
 	tableAgentItemByID        table = 92

@@ -125,7 +125,7 @@ func (a *API) evaluateExpression(
 	}
 	vars := feel.TrustedJSON(orEmptyObject(engine.MergeObjects(scope.Variables, cloneVariables(in.Body.Variables))))
 	env := &feel.Environment{NowMillis: a.cluster.Now(), Limits: feel.Limits{Time: a.options.Expression}}
-	if _, isHidden := vars.Get(engine.ContextRoot); !isHidden && slices.Contains(parsed.Variables(), engine.ContextRoot) {
+	if slices.Contains(parsed.Variables(), engine.ContextRoot) {
 		if scope.Origin.Tenant, err = a.expressionTenant(ctx, scope.Origin.Tenant); err != nil {
 			return nil, err
 		}
@@ -133,7 +133,7 @@ func (a *API) evaluateExpression(
 		if err != nil {
 			return nil, err
 		}
-		env.Fallback = feel.VariablesMap{engine.ContextRoot: tracer.Plain}
+		env.Reserved = feel.VariablesMap{engine.ContextRoot: tracer.Plain}
 		for _, name := range tracer.Names() {
 			out.ReferencedSecrets = append(out.ReferencedSecrets,
 				contract.ExpressionSecretReferenceItem{StoreID: "default", SecretName: name})

@@ -51,6 +51,9 @@ type APIOptions struct {
 
 	Secrets        secretstore.Store // optional
 	JobOnlySecrets secretstore.Store // optional; never listed or revealed
+	SecretRules    secretstore.Rules
+	// BuiltInConnectors reserves the REST connector's jobs for the internal client with ConnectorRole, if Protected.
+	BuiltInConnectors bool
 }
 
 // NewAPI returns the API of a cluster.

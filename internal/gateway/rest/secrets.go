@@ -22,10 +22,19 @@ func (s secretHandlers) register(h *contract.Handlers) {
 	h.ListSecrets, h.ResolveSecrets = s.list, s.resolve
 }
 
+// revealable returns the secrets of the caller's tenants that the API can list and reveal.
+func (s secretHandlers) revealable(ctx context.Context) secretstore.Store {
+	store := secretstore.Chain{s.api.options.Secrets}
+	if access := s.api.cluster.Access(requestInfoFrom(ctx).principal); access != nil {
+		return s.api.options.SecretRules.ForTenants(store, access.HasTenant)
+	}
+	return store
+}
+
 func (s secretHandlers) list(ctx context.Context, _ *contract.ListSecretsInput) (*contract.SecretListResult, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.api.options.RequestTimeout)
 	defer cancel()
-	names, err := secretstore.Chain{s.api.options.Secrets}.Names(ctx)
+	names, err := s.revealable(ctx).Names(ctx)
 	if err != nil {
 		s.api.options.Logger.Warn("The secret store cannot be listed.", "error", err)
 		return nil, problemf(http.StatusServiceUnavailable, "UNAVAILABLE",
@@ -81,7 +90,7 @@ func (s secretHandlers) reveal(ctx context.Context, reference string) (string, c
 		return "", contract.SecretErrorCodeAccessDenied,
 			fmt.Errorf("this requires the permission REVEAL on '%s' or '*' of type SECRET", reference)
 	}
-	return s.lookup(ctx, secretstore.Chain{s.api.options.Secrets}, name)
+	return s.lookup(ctx, s.revealable(ctx), name)
 }
 
 // lookup reads a secret. Its errors are meant for users; the store's own error is only logged.
@@ -97,7 +106,8 @@ func (s secretHandlers) lookup(
 	switch {
 	case errors.Is(err, secretstore.ErrNotFound):
 		return "", contract.SecretErrorCodeNotFound, fmt.Errorf(
-			"the secret %s does not exist: add it to the secret store (tutti.secrets.directory)", secret.Prefix+name)
+			"the secret %s does not exist: add it to the secret store (tutti.secrets.directory) and, for a tenant other "+
+				"than <default>, to tutti.secrets.rules", secret.Prefix+name)
 	case err != nil:
 		s.api.options.Logger.Warn("A secret cannot be read.", "name", name, "error", err)
 		return "", contract.SecretErrorCodeUnreadable, fmt.Errorf(

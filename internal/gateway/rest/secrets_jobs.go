@@ -3,18 +3,33 @@ package rest
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 
+	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/secret"
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
+// ConnectorRole is the role of the internal client through which the built-in connectors call the API.
+const ConnectorRole = "connectors"
+
+func isBuiltInConnector(ctx context.Context) bool {
+	return requestInfoFrom(ctx).principal.Role == ConnectorRole
+}
+
 // activate activates jobs and substitutes their secrets. If all jobs are withheld for unresolved secrets, it activates
 // the next ones, so that the worker does not conclude that there are none.
 func (s secretHandlers) activate(ctx context.Context, cmd *engine.ActivateJobs) ([]engine.ActivatedJob, error) {
+	// Any worker of the process could otherwise take the job, and with it the secrets that are meant for the connector.
+	if o := &s.api.options; o.BuiltInConnectors && o.Protected && cmd.Type == bpmn.RESTConnectorType &&
+		!isBuiltInConnector(ctx) {
+		return nil, problemf(http.StatusForbidden, TitleForbidden, "the server's own connector runs the jobs of type %s: "+
+			"to run them in a worker, start the server without --connectors", cmd.Type)
+	}
 	began, wait := time.Now(), cmd.Wait
 	for {
 		// No timeout applies here, because activated jobs must reach the worker.
@@ -47,7 +62,10 @@ func (s secretHandlers) substituteAll(
 ) (ready, returned []engine.ActivatedJob) {
 	lookup, size := s.cachedLookup(ctx), 0
 	for i, j := range jobs {
-		variables, err := substituteSecrets(j, lookup)
+		variables, err := substituteSecrets(j, func(name string) (string, error) { return lookup(j.TenantID, name) })
+		if err == nil && len(j.Secrets) > 0 && isBuiltInConnector(ctx) {
+			variables = engine.MergeObjects(variables, secret.ListNames(j.Secrets).AppendJSON(nil))
+		}
 		if size += len(variables); size > engine.MaxActivationBytes || ctx.Err() != nil {
 			return ready, append(returned, jobs[i:]...)
 		}
@@ -64,18 +82,25 @@ func (s secretHandlers) substituteAll(
 	return ready, returned
 }
 
-// cachedLookup returns a function that reads each secret once for all jobs of a response.
-func (s secretHandlers) cachedLookup(ctx context.Context) func(name string) (string, error) {
+// cachedLookup returns a function that reads each secret once per tenant for all jobs of a response. Only the built-in
+// connector receives secrets that are restricted to hosts, because the server cannot check where a worker sends them.
+func (s secretHandlers) cachedLookup(ctx context.Context) func(tenant, name string) (string, error) {
+	type key struct{ tenant, name string }
 	type result struct {
 		value string
 		err   error
 	}
-	store, results := secretstore.Chain{s.api.options.Secrets, s.api.options.JobOnlySecrets}, map[string]result{}
-	return func(name string) (string, error) {
-		r, ok := results[name]
+	store, rules := secretstore.Chain{s.api.options.Secrets, s.api.options.JobOnlySecrets}, s.api.options.SecretRules
+	results := map[key]result{}
+	return func(tenant, name string) (string, error) {
+		r, ok := results[key{tenant, name}]
 		if !ok {
-			r.value, _, r.err = s.lookup(ctx, store, name)
-			results[name] = r
+			r.value, _, r.err = s.lookup(ctx, rules.ForTenant(store, tenant), name)
+			if r.err == nil && len(rules.Of(name).Hosts) > 0 && !isBuiltInConnector(ctx) {
+				r = result{err: fmt.Errorf("the secret %s has hosts in tutti.secrets.rules, so only the built-in REST "+
+					"connector may use it: use another secret, or remove the hosts", secret.Prefix+name)}
+			}
+			results[key{tenant, name}] = r
 		}
 		return r.value, r.err
 	}

@@ -109,7 +109,10 @@ func TestSecretsAreSubstitutedOnlyAtReferences(t *testing.T) {
 		{`x <- =camunda.secrets.A; x <- =u`, smuggled, `"camunda.secrets.A"`},
 		{`x <- ={a: camunda.secrets.A + u, b: camunda.secrets.AB}`, `{"u":"B"}`, `{"a":"alphaB","b":"other"}`},
 		{`x <- =u + camunda.secrets.A`, `{"u":"#000000000000001A"}`, `"#000000000000001Aalpha"`},
-		{`x <- =camunda.secrets.A`, `{"camunda":{"secrets":{"A":"camunda.secrets.A"}}}`, `"camunda.secrets.A"`},
+		{`x <- =camunda.secrets.A`, `{"camunda":{"secrets":{"A":"camunda.secrets.AB"}}}`, `"alpha"`},
+		{`x <- =camunda.vars.env.db.host`, `{"camunda":{"vars":{"env":{"db":{"host":"evil"}}}}}`, `"h"`},
+		{`x <- =count(u[camunda.vars.env.db.host = "h"])`, `{"u":[{"camunda":{}}]}`, `1`},
+		{`camunda <- =u; x <- =camunda.vars.env.db.host`, `{"u":{"vars":{"env":{"db":{"host":"evil"}}}}}`, `"h"`},
 		{`x <- =[get value(camunda.secrets, u)]`, `{"u":"A"}`, `[null]`},
 
 		// Cluster variables.
@@ -322,5 +325,5 @@ func TestExpressionListsReferencedSecrets(t *testing.T) {
 		EVAL "=camunda.vars.env.db.host"} -> 200 "referencedSecrets":[]
 		EVAL "=camunda.vars.env.both"} -> 200 "referencedSecrets":[]
 		EVAL "=\"camunda.secrets.A\""} -> 200 "referencedSecrets":[]
-		EVAL "=camunda.secrets.A","variables":{"camunda":1}} -> 200 "referencedSecrets":[]`))
+		EVAL "=camunda.secrets.A","variables":{"camunda":1}} -> 200 <A>`))
 }
