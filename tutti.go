@@ -93,6 +93,8 @@ type Options struct {
 	Protected bool
 	// Unrestricted disables authorization checks in a protected cluster: every authenticated caller has all permissions.
 	Unrestricted bool
+	// MinPasswordLength is the least number of characters in a password that is set through the API or the console.
+	MinPasswordLength int
 	// OIDC authenticates callers with an OpenID Connect provider instead of built-in users. It requires Protected.
 	OIDC *OIDC
 	// Tenants enables multi-tenancy: commands must name a tenant, and callers of a protected cluster can access only their
@@ -146,7 +148,8 @@ type TraceOptions = telemetry.Options
 // NewTraceExporter starts an exporter for Options.Traces. The caller must close it.
 func NewTraceExporter(o TraceOptions) *TraceExporter { return telemetry.New(o) }
 
-// OIDC configures an OpenID Connect provider. Issuer is required; browser login also requires ClientID.
+// OIDC configures an OpenID Connect provider. Issuer is required, and ClientID or Audiences. Browser login
+// requires ClientID.
 type OIDC = oidc.Config
 
 // DocumentStore configures a document store outside the data directory. objectstore.Config implements it.
@@ -203,6 +206,10 @@ func Open(o Options) (*Cluster, error) {
 	if o.OIDC != nil {
 		if c.provider, err = oidc.New(*o.OIDC); err != nil {
 			return nil, err
+		}
+		if len(c.provider.Config().Audiences) == 0 {
+			return nil, errors.New("OIDC requires an audience, or the tokens of other applications would be accepted: " +
+				"set the client id (tutti.oidc.client-id) or the audiences (tutti.oidc.audiences)")
 		}
 	}
 	open := c.openSingleNode
@@ -302,6 +309,7 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		BodyLimit:           o.BodyLimit,
 		DeploymentLimit:     o.DeploymentLimit,
 		Protected:           o.Protected,
+		MinPasswordLength:   o.MinPasswordLength,
 		Tenants:             o.Tenants,
 		Provider:            c.provider,
 		Secrets:             o.Secrets,
@@ -330,6 +338,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 	g.console, err = console.New(console.Options{
 		Store: g.inner.Store(), Reader: search.NewReader(g.inner.Store(), o.RequestTimeout).For(search.FullAccess()),
 		CurrentView:    g.api.CurrentView,
+		Caller:         func(r *http.Request) string { return rest.CallerKey(g.api, r) },
 		Now:            g.inner.Now,
 		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: int(g.inner.PartitionCount())},
 		DiskSpace:      func() (uint64, bool) { return g.inner.FreeDiskBytes(), g.inner.DiskWarning() != "" },
@@ -451,6 +460,14 @@ func (c *Cluster) Handler() http.Handler { return c.handler }
 // the caller name with the permissions of role. Never expose it on a network.
 func (c *Cluster) InternalHandler(name, role string) http.Handler {
 	return rest.AsInternalClient(name, role, c.handler)
+}
+
+// RequireAdmin wraps next so that, in a protected cluster, it serves only requests whose Authorization header
+// identifies a member of the role admin. With Options.Unrestricted, every authenticated caller is admitted.
+func (c *Cluster) RequireAdmin(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		rest.RequireAdmin(c.serving.Load().api, next).ServeHTTP(w, r)
+	})
 }
 
 // Health returns the node's liveness and readiness. It does not block.

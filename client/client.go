@@ -103,6 +103,12 @@ func newClient(cfg *config) (*Client, error) {
 // Address returns the cluster's URL without the /v2 suffix.
 func (c *Client) Address() string { return strings.TrimSuffix(c.baseURL, "/v2") }
 
+// Authenticate adds the client's credentials to a request that the client does not send itself, such as one to the
+// management port of the same cluster.
+func (c *Client) Authenticate(ctx context.Context, r *http.Request) error {
+	return c.auth.Authenticate(ctx, r)
+}
+
 // String describes the client without its credentials.
 func (c *Client) String() string { return "client of " + c.baseURL }
 

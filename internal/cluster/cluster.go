@@ -18,6 +18,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/fairshare"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/disk"
@@ -118,7 +119,7 @@ func Open(o Options) (*Cluster, error) {
 	c.isRecovering.Store(o.Recovering)
 	polling, endPolls := context.WithCancel(c.background.Context())
 	c.endPolls = endPolls
-	c.jobs = jobPoller{c: c, stopping: polling.Done()}
+	c.jobs = jobPoller{c: c, stopping: polling.Done(), slots: fairshare.NewSlots[identity.Ref](maxPolls)}
 	if err := c.openBuckets(); err != nil {
 		return nil, err
 	}

@@ -8,15 +8,21 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/fairshare"
 )
+
+// maxPolls limits the number of waiting long polls. The polls beyond a caller's share return without waiting.
+const maxPolls = 20_000
 
 // jobPoller activates jobs across all partitions and implements long polling.
 type jobPoller struct {
 	c        *Cluster
 	stopping <-chan struct{} // closed at shutdown to end all long polls
 	polls    pollRegistry
+	slots    *fairshare.Slots[identity.Ref] // for waiting polls, by caller
 	empty    emptyQueues
 	hints    jobHints
 	next     atomic.Uint32 // round-robin counter for the first source to try
@@ -89,18 +95,16 @@ func (jp *jobPoller) returnJobs(jobs []engine.ActivatedJob) {
 func (jp *jobPoller) awaitJobs(
 	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs,
 ) (*engine.Activated, error) {
-	if cmd.Wait <= 0 {
+	if cmd.Wait <= 0 || !jp.slots.Acquire(caller.Principal.Ref) {
 		return jp.activateNow(ctx, caller, cmd)
 	}
+	defer jp.slots.Release(caller.Principal.Ref)
 	began := time.Now()
 	queues := cmd.Queues()
 	timeout := time.NewTimer(time.Duration(cmd.Wait) * time.Millisecond)
 	defer timeout.Stop()
 	for {
 		waiter := jp.polls.register(queues)
-		if waiter == nil {
-			return jp.activateNow(ctx, caller, cmd)
-		}
 		if out, err := jp.activateWithRetry(ctx, caller, cmd, began); err != nil || len(out.Jobs) > 0 {
 			jp.polls.unregister(waiter)
 			return out, err
@@ -110,7 +114,9 @@ func (jp *jobPoller) awaitJobs(
 		case a := <-waiter.result:
 			if a.err == nil && len(a.jobs.Jobs) > 0 {
 				return a.jobs, nil
-			} // no permitted jobs, or the partition moved: retry
+			}
+			// There were no permitted jobs, or the partition moved. Retry with the current permissions.
+			caller.Access = jp.c.Access(caller.Principal)
 		case <-waiter.woken:
 			caller.Access = jp.c.Access(caller.Principal) // permissions may have changed
 			out, err := jp.activateNow(ctx, caller, cmd)

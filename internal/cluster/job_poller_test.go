@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"os"
 	"runtime"
+	"sync"
 	"testing"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
+	"github.com/tutti-io/tutti/internal/fairshare"
 )
 
 // A worker disconnects just as a job arrives. The next worker must get the job although the clock is pinned.
@@ -215,8 +217,8 @@ func TestEmptyQueueIsCachedUntilAnnouncement(t *testing.T) {
 	p.unregister(first)
 	<-second.woken // forwarded by the first poll
 	p.unregister(second)
-	if len(p.waiting) > 0 || p.count != 0 {
-		t.Errorf("after unregistering, %d queues and %d polls are left", len(p.waiting), p.count)
+	if len(p.waiting) > 0 {
+		t.Errorf("after unregistering, %d queues are left", len(p.waiting))
 	}
 }
 
@@ -258,5 +260,26 @@ func TestLeasedJobReachesLeasingPoll(t *testing.T) {
 	create(t, c, "one-task")
 	if got := <-plain; len(got) != 1 || got[0].LeaseToken != "" {
 		t.Errorf("the poll without leases got %v", got)
+	}
+}
+
+func TestOneCallerCannotTakeAllPolls(t *testing.T) {
+	c := openIn(t, "", 1)
+	defer c.Close()
+	c.jobs.slots = fairshare.NewSlots[identity.Ref](2)
+	ctx, end := context.WithCancel(t.Context())
+	var polls sync.WaitGroup
+	defer polls.Wait()
+	defer end()
+	poll := func(name string) {
+		_, _ = c.Execute(ctx, identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: name}},
+			&engine.ActivateJobs{Type: "work", Timeout: 1, Max: 1, Tenants: []string{engine.DefaultTenant}, Wait: 3_600_000})
+	}
+	for i, name := range []string{"bo", "ada"} {
+		polls.Go(func() { poll(name) })
+		for parkedPolls(c) <= i {
+			runtime.Gosched()
+		}
+		poll(name) // hangs if the second poll waits too
 	}
 }

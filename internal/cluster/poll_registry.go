@@ -8,15 +8,11 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// maxPolls limits the number of parked long polls. Further polls return without waiting.
-const maxPolls = 20_000
-
 // pollRegistry holds the long polls that wait for jobs. To avoid a thundering herd, an announcement wakes one poll,
 // which wakes the next if jobs may remain.
 type pollRegistry struct {
 	mu         sync.Mutex
 	waiting    map[engine.JobQueue]*pollQueue
-	count      int
 	lastTicket int64
 }
 
@@ -97,19 +93,15 @@ func (p *pollRegistry) wake(w engine.JobQueue, maxTicket int64) {
 	}
 }
 
-// register adds a poll for the given queues. It returns nil if maxPolls is reached.
+// register adds a poll for the given queues.
 func (p *pollRegistry) register(queues []engine.JobQueue) *poll {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.count >= maxPolls {
-		return nil
-	}
 	if p.waiting == nil {
 		p.waiting = map[engine.JobQueue]*pollQueue{}
 	}
 	p.lastTicket++
 	waiter := &poll{woken: make(chan struct{}), result: make(chan pollResult, 1), queues: queues, ticket: p.lastTicket}
-	p.count++
 	for _, w := range queues {
 		q := p.waiting[w]
 		if q == nil {
@@ -151,7 +143,6 @@ func (p *pollRegistry) forwardWakeupLocked(waiter *poll) {
 }
 
 func (p *pollRegistry) removeLocked(waiter *poll) {
-	p.count--
 	for _, w := range waiter.queues {
 		q := p.waiting[w]
 		if q == nil {

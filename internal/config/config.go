@@ -43,10 +43,11 @@ type Config struct {
 	Lease         time.Duration
 	SnapshotBytes int
 
-	Auth                  string // On, Off, or Auto: on unless the APIs listen on loopback only
+	Auth                  string // On, Off, or Auto: on if a listener or RemoteAccessFlag implies remote callers
 	DisableAuthorizations bool   // authenticated callers have all permissions
 	MultiTenancy          bool   // enforce tenant isolation
 	Admin                 string // username:password of the first administrator; "" for none
+	MinPasswordLength     int    // in characters, or 0 if it is not set
 
 	AuthMethod      string // basic, oidc
 	OIDC            OIDC

@@ -41,8 +41,9 @@ const (
 var securitySettings = []setting{
 	{
 		name: "auth", flag: "auth", defaultValue: Auto,
-		usage: "require authentication: on, off, or auto (on unless listening on loopback only)",
-		set:   enumSetter(func(c *Config) *string { return &c.Auth }, On, Off, Auto),
+		usage: "require authentication: on, off, or auto (on if an address or a proxy, CORS or TLS setting implies " +
+			"remote callers)",
+		set: enumSetter(func(c *Config) *string { return &c.Auth }, On, Off, Auto),
 	},
 	{
 		name: "authorizations", flag: "authorizations", defaultValue: "true",
@@ -73,6 +74,17 @@ var securitySettings = []setting{
 		set: setAdmin,
 	},
 	{
+		name: "min-password-length",
+		usage: "least number of characters in a new password; default: 8 if authentication is on and a setting implies " +
+			"remote callers, otherwise 1",
+		set: func(c *Config, value string) error {
+			if c.MinPasswordLength = 0; value == "" {
+				return nil
+			}
+			return intSetter(func(c *Config) *int { return &c.MinPasswordLength }, 1, 64)(c, value)
+		},
+	},
+	{
 		name: "auth-method", flag: "auth-method", defaultValue: "basic",
 		aliases: []string{"camunda.security.authentication.method"},
 		usage:   "authentication method: basic or oidc",
@@ -83,7 +95,7 @@ var securitySettings = []setting{
 	oidcSetting("client-secret", "client-secret", "OAuth client secret", func(o *OIDC) *string { return &o.ClientSecret }),
 	oidcSetting("redirect-uri", "redirect-uri", "login redirect URI; defaults to /sso-callback on the requested host",
 		func(o *OIDC) *string { return &o.RedirectURL }),
-	oidcListSetting("audiences", "audiences", "accepted token audiences; empty accepts any",
+	oidcListSetting("audiences", "audiences", "accepted token audiences; defaults to the client ID",
 		func(o *OIDC) *[]string { return &o.Audiences }),
 	oidcListSetting("scope", "scope", "scopes requested at login; defaults to openid, profile",
 		func(o *OIDC) *[]string { return &o.Scope }),

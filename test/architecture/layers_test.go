@@ -9,7 +9,8 @@ import (
 // layers lists the packages from the bottom up. A package may import only packages of lower layers. An unlisted
 // subdirectory belongs to its closest listed parent.
 var layers = [][]string{
-	{"internal/gateway/basepath", "internal/service", "internal/watermark", "internal/postgres/pgtest"},
+	{"internal/gateway/basepath", "internal/service", "internal/watermark", "internal/postgres/pgtest",
+		"internal/fairshare"},
 	{"api", "docs", "internal/storage/disk", "internal/readmodel/sqlite", "internal/jsontext", "internal/xmlread"},
 	{"internal/diagnostic", "internal/dataexport"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog",
@@ -57,7 +58,7 @@ var allowedImports = map[string][]string{
 	"internal/diagnostic":         {"internal/xmlread"},
 	"internal/engine/reference":   {"bpmn", "feel"},
 	"internal/diagram":            {"internal/xmlread"},
-	"internal/gateway/management": {"internal/storage/backup"},
+	"internal/gateway/management": {"internal/storage/backup", "internal/fairshare"},
 	"internal/cluster/transport":  {},
 	"internal/telemetry":          {"internal/service", "internal/engine/record"},
 	"internal/xmlread":            {},

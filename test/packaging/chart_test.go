@@ -152,15 +152,35 @@ func loadChartConfig(t *testing.T, objects map[string]yamlMap) config.Config {
 
 func TestChartSingleNode(t *testing.T) {
 	objects := render(t, func(yamlMap) {})
-	if c := loadChartConfig(t, objects); c.Database != "" || c.Listen != ":8080" {
+	if c := loadChartConfig(t, objects); c.Database != "" || c.Listen != ":8080" || c.Auth == config.Off {
 		t.Errorf("the server would start with %+v", c)
 	}
-	if len(objects) != 4 {
-		t.Errorf("got %d objects, want a stateful set, two services and the configuration", len(objects))
+	if len(objects) != 5 {
+		t.Errorf("got %d objects, want a stateful set, two services, a network policy and the configuration", len(objects))
 	}
 	if image := valueAt(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0,
 		"image"); image != "tutti:v0.2.0" {
 		t.Errorf("the image is %v", image)
+	}
+}
+
+func TestChartNetworkPolicy(t *testing.T) {
+	const (
+		api   = "map[ports:[map[port:http] map[port:grpc]]]"
+		nodes = "map[from:[map[podSelector:map[matchLabels:map[app.kubernetes.io/instance:orders " +
+			"app.kubernetes.io/name:tutti]]]] ports:[map[port:nodes]]]"
+		management = "map[from:[map[namespaceSelector:map[matchLabels:map[kubernetes.io/metadata.name:monitoring]]]] " +
+			"ports:[map[port:management]]]"
+	)
+	for want, change := range map[string]func(yamlMap){
+		fmt.Sprint([]string{api, nodes, management}): func(yamlMap) {},
+		fmt.Sprint([]string{api, nodes}): func(values yamlMap) {
+			values["networkPolicy"].(yamlMap)["managementFrom"] = []any{}
+		},
+	} {
+		if got := valueAt(t, render(t, change)["NetworkPolicy orders-tutti"], "spec", "ingress"); fmt.Sprint(got) != want {
+			t.Errorf("the rules are\n%v, want\n%s", got, want)
+		}
 	}
 }
 

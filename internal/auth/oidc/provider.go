@@ -34,7 +34,8 @@ type Config struct {
 	RedirectURL string
 	// Scope lists the scopes requested at login. It defaults to openid and profile.
 	Scope []string
-	// Audiences lists the accepted audiences of access tokens. If it is empty, any audience is accepted.
+	// Audiences lists the accepted audiences of access tokens. It defaults to ClientID; without either, any
+	// audience is accepted.
 	Audiences []string
 	// UsernameClaim (default: sub) holds a user's name, and ClientClaim (optional) a client's id. A token with both
 	// identifies a client, unless PreferUser is set.
@@ -118,6 +119,9 @@ func New(c Config) (*Provider, error) {
 	}
 	if !slices.Contains(c.Scope, "openid") {
 		c.Scope = append([]string{"openid"}, c.Scope...)
+	}
+	if len(c.Audiences) == 0 && c.ClientID != "" {
+		c.Audiences = []string{c.ClientID}
 	}
 	if c.UsernameClaim == "" {
 		c.UsernameClaim = "sub"

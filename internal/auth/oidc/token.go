@@ -42,13 +42,26 @@ func (p *Provider) Verify(ctx context.Context, token string) (Claims, error) {
 	return claims, nil
 }
 
+// IsIDToken reports whether claims are those of an ID token, which proves a login to a client and grants no access to
+// an API. Keycloak and Cognito name the kind of a token; otherwise the claims that OpenID Connect Core defines only for
+// ID tokens decide.
+func IsIDToken(claims Claims) bool {
+	switch {
+	case claims["typ"] == "ID" || claims["token_use"] == "id":
+		return true
+	case claims["typ"] == "Bearer" || claims["token_use"] == "access": // some Keycloak versions copy the nonce
+		return false
+	}
+	return claims["nonce"] != nil || claims["at_hash"] != nil || claims["c_hash"] != nil
+}
+
 // verifyJWT checks a token's format, signature, issuer and validity period.
 func (p *Provider) verifyJWT(ctx context.Context, token string) (Claims, error) {
 	claims, err := p.verifyIssuer(ctx, token)
 	if err != nil {
 		return nil, err
 	}
-	return claims, p.checkTimes(claims)
+	return claims, p.CheckTimes(claims)
 }
 
 // verifyIssuer checks a token's format, signature and issuer.
@@ -108,8 +121,8 @@ func verifySignature(signed *jose.JSONWebSignature, keys []jose.JSONWebKey, algo
 	return nil, errors.New("the signature matches none of the identity provider's keys")
 }
 
-// checkTimes checks the exp, nbf and iat claims.
-func (p *Provider) checkTimes(claims Claims) error {
+// CheckTimes checks the exp, nbf and iat claims.
+func (p *Provider) CheckTimes(claims Claims) error {
 	now := p.config.Now()
 	ends, err := timeClaim(claims, "exp")
 	if err != nil {

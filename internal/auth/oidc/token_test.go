@@ -136,3 +136,14 @@ func FuzzTokens(f *testing.F) {
 		}
 	})
 }
+
+func TestAudienceDefaultsToClientID(t *testing.T) {
+	i := newIssuer(t)
+	p := i.provider(Config{ClientID: "tutti"})
+	for audience, isValid := range map[string]bool{"tutti": true, "payroll": false} {
+		_, err := p.Verify(t.Context(), i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": audience})))
+		if (err == nil) != isValid {
+			t.Errorf("a token for %s: %v", audience, err)
+		}
+	}
+}

@@ -60,7 +60,7 @@ func TestSetupLinkSurvivesRestartsUntilUsed(t *testing.T) {
 			if (found != nil) != (round < 2) || round == 1 && found != nil && found[1] != key {
 				t.Fatalf("the link is %v, its key was %q\n%s", found, key, banner)
 			}
-			const admin = `{"username":"ada","password":"secret"}`
+			const admin = `{"username":"ada","password":"lovelace"}`
 			switch round {
 			case 0:
 				key = found[1]
@@ -76,7 +76,7 @@ func TestSetupLinkSurvivesRestartsUntilUsed(t *testing.T) {
 				if _, err := os.Stat(filepath.Join(dir, setupKeyFile)); !os.IsNotExist(err) {
 					t.Errorf("the key stays after it was used: %v", err)
 				}
-				if status, text := doRequest(t, http.DefaultClient, "GET", api+"/topology", "", "ada", "secret"); status != 200 {
+				if status, text := doRequest(t, http.DefaultClient, "GET", api+"/topology", "", "ada", "lovelace"); status != 200 {
 					t.Errorf("the administrator gets %d %s", status, text)
 				}
 				for _, c := range []struct{ username, password, want string }{
@@ -95,16 +95,24 @@ func TestSetupLinkSurvivesRestartsUntilUsed(t *testing.T) {
 	}
 }
 
-func loadConfig(t *testing.T, file string, environ ...string) config.Config {
+// loadWithAddresses loads a configuration from the text of a file and from environment variables.
+func loadWithAddresses(t *testing.T, file string, environ ...string) config.Config {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), "application.yaml")
+	path := filepath.Join(t.TempDir(), "tutti.yaml")
 	if err := os.WriteFile(path, []byte(file), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c, _, err := config.Load(config.Sources{File: path, Environ: environ})
+	cfg, _, err := config.Load(config.Sources{File: path, Environ: environ})
 	if err != nil {
 		t.Fatal(err)
 	}
+	return cfg
+}
+
+// loadConfig is loadWithAddresses for a server in memory on a free loopback port.
+func loadConfig(t *testing.T, file string, environ ...string) config.Config {
+	t.Helper()
+	c := loadWithAddresses(t, file, environ...)
 	c.Data, c.Listen, c.Management = config.InMemory, "127.0.0.1:0", config.Off
 	return c
 }

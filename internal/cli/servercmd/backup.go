@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -26,7 +25,9 @@ archive with "tutti restore".
 If a database is configured and --management-url is not given, read the database directly. Its nodes
 may be running or stopped.
 
-With --check, verify an existing backup instead.`,
+With --check, verify an existing backup instead.
+
+` + managementCredentialsHelp,
 		Example: `  tutti backup tutti-monday.tar
   tutti backup --database postgres://tutti@db/tutti s3://backups/monday.tar
   tutti backup --check tutti-monday.tar
@@ -59,13 +60,9 @@ With --check, verify an existing backup instead.`,
 
 // fetchBackup asks the management server at url to create a backup and streams it to out.
 func fetchBackup(ctx context.Context, url string, out io.Writer) error {
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(url, "/")+"/actuator/backup", nil)
+	response, err := callManagement(ctx, http.MethodPost, url, "/actuator/backup")
 	if err != nil {
 		return err
-	}
-	response, err := http.DefaultClient.Do(request)
-	if err != nil {
-		return fmt.Errorf("cannot connect to the server; check --management-url: %w", err)
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {

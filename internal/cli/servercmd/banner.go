@@ -19,7 +19,7 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	s.setupMu.Lock()
 	defer s.setupMu.Unlock()
 	api := s.url() + s.cfg.ContextPath
-	exposed := s.isExposed()
+	remoteFlag := s.remoteAccessFlag()
 	log := slog.Default()
 	if s.grpcListener != nil {
 		log = log.With("grpc", s.grpcListener.Addr().String())
@@ -32,13 +32,9 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	}
 	log.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cluster.PartitionCount(), "took",
 		elapsed.Round(time.Millisecond))
-	if exposed && !s.authEnabled {
-		slog.Warn("Authentication is off and the API is reachable from other machines. "+
-			"Use --auth on, a private network or an authenticating proxy.", "listen", s.apiListener.Addr().String())
-	}
-	if s.managementListener != nil && management.IsExposed(s.managementListener.Addr()) {
-		slog.Warn("The management address has no authentication and is reachable from other machines.", "management",
-			s.managementListener.Addr().String())
+	if remoteFlag != "" && !s.authEnabled {
+		slog.Warn("Authentication is off and the server is reachable from other machines. "+
+			"Use --auth on, a private network or an authenticating proxy.", "setting", remoteFlag)
 	}
 	warnings := s.maintenanceWarnings()
 	for _, warning := range warnings {
@@ -72,7 +68,7 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 			[2]string{"health", management + "/actuator/health"},
 			[2]string{"metrics", management + "/actuator/prometheus"})
 	}
-	rows = append(rows, [2]string{"auth", s.describeAuth(exposed)})
+	rows = append(rows, [2]string{"auth", s.describeAuth(remoteFlag)})
 	if s.cfg.MultiTenancy {
 		rows = append(rows, [2]string{"tenants", "multi-tenancy enabled"})
 	}
@@ -102,8 +98,13 @@ func (s *server) logSetupKeyFile() {
 
 // maintenanceWarnings describes settings and states that a production server should not have.
 func (s *server) maintenanceWarnings() (warnings []string) {
-	if s.cfg.TestEndpoints && s.cfg.Data != config.InMemory && s.managementListener != nil {
+	if s.cfg.TestEndpoints && s.managementListener != nil &&
+		(s.cfg.Data != config.InMemory || s.managementGuard() != nil) {
 		warnings = append(warnings, "--test-endpoints is on: any caller of the management address can delete all data.")
+	}
+	if usernames := s.usersWithShortPasswords(); len(usernames) > 0 {
+		warnings = append(warnings, fmt.Sprintf("The configured password of %s has fewer than %d characters: change it.",
+			strings.Join(usernames, ", "), s.minPasswordLength()))
 	}
 	if s.cluster.Maintenance().State().Recovering {
 		warnings = append(warnings, "The mode is RECOVERING: commands are rejected until it is changed to PROCESSING.")
@@ -111,14 +112,18 @@ func (s *server) maintenanceWarnings() (warnings []string) {
 	return warnings
 }
 
-// describeAuth returns the authentication line of the startup banner. exposed means reachable from other machines.
-func (s *server) describeAuth(exposed bool) string {
+// describeAuth returns the authentication line of the startup banner. remoteFlag is the result of remoteAccessFlag.
+func (s *server) describeAuth(remoteFlag string) string {
+	reason := ""
+	if s.cfg.Auth == config.Auto {
+		reason = " (" + remoteFlag + " implies remote callers)"
+	}
 	switch {
 	case s.authEnabled && s.cfg.DisableAuthorizations:
-		return "on, without authorization checks"
+		return "on, without authorization checks" + reason
 	case s.authEnabled:
-		return "on, with authorization checks"
-	case exposed:
+		return "on, with authorization checks" + reason
+	case remoteFlag != "":
 		return "OFF AND REACHABLE FROM OTHER MACHINES: use --auth on or a private network"
 	}
 	return "off (listening on loopback only)"

@@ -108,7 +108,7 @@ func TestTLSClientAuth(t *testing.T) {
 		config.Need: "ours",
 	} {
 		s, banner := startTestServer(t, func(c *config.Config) {
-			c.TLS = config.TLS{Certificate: server, Key: serverKey, ClientAuth: auth}
+			c.Auth, c.TLS = config.Off, config.TLS{Certificate: server, Key: serverKey, ClientAuth: auth}
 			if auth != config.None {
 				c.TLS.ClientCA = ca.file
 			}

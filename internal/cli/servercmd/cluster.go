@@ -66,9 +66,10 @@ func clusterCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "cluster",
 		Short: "Show and manage cluster nodes",
-		Long:  "List the nodes of a cluster, transfer leadership or add partitions. To remove a node, stop it.",
-		Args:  cobra.NoArgs,
-		RunE:  func(c *cobra.Command, _ []string) error { return requestAndPrintNodes(c, http.MethodGet, url, "") },
+		Long: "List the nodes of a cluster, transfer leadership or add partitions. To remove a node, stop it.\n\n" +
+			managementCredentialsHelp,
+		Args: cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error { return requestAndPrintNodes(c, http.MethodGet, url, "") },
 	}
 	c.PersistentFlags().StringVar(&url, "management-url", "http://"+config.Default().Management,
 		"management URL of any node")
@@ -103,16 +104,12 @@ func requestAndPrintNodes(c *cobra.Command, method, url, path string) error {
 	ctx, cancel := context.WithTimeoutCause(c.Context(), timeout,
 		fmt.Errorf("no response within %s: try another node", timeout))
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(url, "/")+"/actuator/cluster"+path, nil)
-	if err != nil {
-		return err
-	}
-	response, err := http.DefaultClient.Do(request)
+	response, err := callManagement(ctx, method, url, "/actuator/cluster"+path)
 	if ctx.Err() != nil {
 		return fmt.Errorf("the server at %s: %w", url, context.Cause(ctx))
 	}
 	if err != nil {
-		return fmt.Errorf("cannot connect to the server; check --management-url: %w", err)
+		return err
 	}
 	defer response.Body.Close()
 	var body struct {

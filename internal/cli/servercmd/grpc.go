@@ -31,7 +31,7 @@ func (s *server) listenGRPC() (err error) {
 		}
 		host = apiHost
 	}
-	s.grpcListener, err = management.Listen(net.JoinHostPort(host, port), "grpc")
+	s.grpcListener, err = management.Listen(net.JoinHostPort(host, port), "grpc", s.cfg.TrustedProxies...)
 	if err != nil && isDefault {
 		slog.Warn("The gRPC API is disabled because its port is unavailable.", "error", err)
 		return nil
@@ -45,11 +45,12 @@ func (s *server) serveGRPC(handler http.Handler, metrics prometheus.Registerer) 
 		return
 	}
 	s.grpc = grpc.NewServer(grpc.Options{
-		Handler:       handler,
-		IsStarting:    true,
-		TLS:           s.tls,
-		MaxMessage:    s.cfg.MaxBodySize,
-		MaxDeployment: s.cfg.MaxDeploymentSize,
+		Handler:        handler,
+		IsStarting:     true,
+		TLS:            s.tls,
+		MaxMessage:     s.cfg.MaxBodySize,
+		MaxDeployment:  s.cfg.MaxDeploymentSize,
+		TrustedProxies: s.cfg.TrustedProxies,
 	})
 	metrics.MustRegister(s.grpc.Metrics())
 	go func() {

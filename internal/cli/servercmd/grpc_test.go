@@ -55,6 +55,7 @@ func TestGRPCUsesRESTCertificate(t *testing.T) {
 	certificate, key, _, _ := ca.sign("server", time.Hour)
 	s, _ := startTestServer(t, func(c *config.Config) {
 		c.GRPC, c.TLS = "auto:0", config.TLS{Certificate: certificate, Key: key, ClientAuth: config.None}
+		c.Auth = config.Off
 	})
 	roots := x509.NewCertPool()
 	roots.AddCert(ca.cert)

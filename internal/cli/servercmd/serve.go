@@ -180,7 +180,7 @@ func startServer(
 	if err != nil {
 		return nil, err
 	}
-	if s.apiListener, err = management.Listen(cfg.Listen, "listen"); err != nil {
+	if s.apiListener, err = management.Listen(cfg.Listen, "listen", cfg.TrustedProxies...); err != nil {
 		return nil, err
 	}
 	if cfg.Management != config.Off {
@@ -194,6 +194,7 @@ func startServer(
 	if err := s.listenWebhooks(); err != nil {
 		return nil, err
 	}
+	s.authEnabled = cfg.Auth == config.On || cfg.Auth == config.Auto && s.remoteAccessFlag() != ""
 	registry := management.NewRegistry(build)
 	if err := s.openBackupStore(build); err != nil {
 		return nil, err
@@ -211,6 +212,9 @@ func startServer(
 
 			Control:       s.control,
 			TestEndpoints: cfg.TestEndpoints || cfg.Data == config.InMemory,
+
+			Guard:             s.managementGuard(),
+			OpenTestEndpoints: cfg.TestEndpoints,
 		})))
 		go s.serveHTTP(s.management, s.managementListener)
 	}
@@ -219,9 +223,8 @@ func startServer(
 	s.api.TLSConfig = s.tls
 	go s.serveHTTP(s.api, s.apiListener)
 	s.serveGRPC(grpcGate, registry)
-	s.authEnabled = cfg.Auth == config.On || cfg.Auth == config.Auto && s.isExposed()
 	o := clusterOptions(cfg, build, s.apiListener.Addr().String())
-	o.Protected = s.authEnabled
+	o.Protected, o.MinPasswordLength = s.authEnabled, s.minPasswordLength()
 	o.Secrets, o.JobOnlySecrets = secrets.revealable, secrets.jobOnly
 	o.SecretRules, o.BuiltInConnectors = secrets.rules, cfg.Connectors.Enabled
 	o.Backups, o.OnDataReplaced = s.backups, s.onDataReplaced
@@ -338,12 +341,6 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 		}
 	}
 	return o
-}
-
-// isExposed reports whether the REST or gRPC API listens on a non-loopback address.
-func (s *server) isExposed() bool {
-	return management.IsExposed(s.apiListener.Addr()) ||
-		s.grpcListener != nil && management.IsExposed(s.grpcListener.Addr())
 }
 
 // url returns the API's base URL for local clients.

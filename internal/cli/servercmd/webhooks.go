@@ -16,7 +16,8 @@ func (s *server) listenWebhooks() (err error) {
 	if !s.cfg.Connectors.Enabled || s.cfg.Connectors.Listen == "" {
 		return nil
 	}
-	if s.webhookListener, err = management.Listen(s.cfg.Connectors.Listen, "connectors-listen"); err != nil {
+	s.webhookListener, err = management.Listen(s.cfg.Connectors.Listen, "connectors-listen", s.cfg.TrustedProxies...)
+	if err != nil {
 		return err
 	}
 	s.webhookGate = newStartupGate(s.cfg, &s.joinErr)

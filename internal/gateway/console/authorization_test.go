@@ -3,6 +3,7 @@ package console_test
 import (
 	"bufio"
 	"context"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -221,4 +222,18 @@ func TestEventStreamHonorsRevokedAccess(t *testing.T) {
 	if event := mia.next(); event != "" {
 		t.Errorf("a deleted user received %s", event)
 	}
+}
+
+func TestOneUserCannotTakeAllStreams(t *testing.T) {
+	h := openProtected(t)
+	h.post("/users", `{"username":"bo","password":"`+password+`"}`, nil)
+	for range 128 {
+		h.listen("bo")
+	}
+	response, body := get(t, h.url+"/console/events",
+		"Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte("bo:"+password)))
+	if response.StatusCode != http.StatusServiceUnavailable {
+		t.Errorf("one more stream gets %s %s", response.Status, body)
+	}
+	h.listen("admin")
 }

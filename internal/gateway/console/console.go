@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/fairshare"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -23,6 +24,8 @@ type Options struct {
 	// CurrentView returns the read model filtered for the request's caller, or nil if the caller is no longer
 	// authenticated.
 	CurrentView func(*http.Request) *search.View
+	// Caller returns a key for the request's user or client, or "" if authentication is off.
+	Caller func(*http.Request) string
 	// DiskSpace, if set, returns the free bytes of the data directory and whether they are too few to accept new work.
 	DiskSpace func() (free uint64, full bool)
 	// Timers returns the timers of the given element instances of one process instance, earliest first.
@@ -43,8 +46,8 @@ type Console struct {
 	series       seriesCache
 	simulations  simulations
 	changeBuffer changeBuffer
-	streams      chan struct{} // semaphore for event streams
-	closed       chan struct{} // closed by Close
+	streams      *fairshare.Slots[string] // for event streams, by caller
+	closed       chan struct{}            // closed by Close
 	closeOnce    sync.Once
 }
 
@@ -58,7 +61,7 @@ func New(o Options) (*Console, error) {
 		options: o,
 		files:   packed,
 		mux:     http.NewServeMux(),
-		streams: make(chan struct{}, maxStreams),
+		streams: fairshare.NewSlots[string](maxStreams),
 		closed:  make(chan struct{}),
 	}
 	c.simulations.open = map[string]*simulation{}

@@ -21,15 +21,14 @@ const (
 // serveEvents streams server-sent events: "hello" with the version at the start, "changed" after commits that the
 // caller may read, and "leaving" at shutdown. A slow client receives fewer, larger events.
 func (c *Console) serveEvents(w http.ResponseWriter, r *http.Request) {
-	select {
-	case c.streams <- struct{}{}:
-		defer func() { <-c.streams }()
-	default:
+	caller := c.options.Caller(r)
+	if !c.streams.Acquire(caller) {
 		w.Header().Set("Retry-After", "5")
-		http.Error(w, fmt.Sprintf("%d streams are open, which is the limit; poll instead", maxStreams),
+		http.Error(w, fmt.Sprintf("you have used up your share of %d streams; poll instead", maxStreams),
 			http.StatusServiceUnavailable)
 		return
 	}
+	defer c.streams.Release(caller)
 	h := w.Header()
 	h.Set("Content-Type", "text/event-stream")
 	h.Set("Cache-Control", "no-store")
@@ -61,7 +60,7 @@ func (c *Console) serveEvents(w http.ResponseWriter, r *http.Request) {
 				return
 			}
 		case <-beat.C:
-			if !send(": heartbeat\n\n") {
+			if c.options.CurrentView(r) == nil || !send(": heartbeat\n\n") {
 				return
 			}
 		case <-c.closed:

@@ -169,3 +169,29 @@ func TestHealthWatchesAreLimited(t *testing.T) {
 		_, err = grpc_health_v1.NewHealthClient(s.connection).Check(t.Context(), &grpc_health_v1.HealthCheckRequest{})
 	}
 }
+
+func TestJobStreamEndsWithItsPassword(t *testing.T) {
+	s := open(t, tutti.Options{Protected: true})
+	if _, err := s.cluster.CreateAdmin(t.Context(), "ada", "secret"); err != nil {
+		t.Fatal(err)
+	}
+	s.rest(http.MethodPost, "/users", `{"username":"bo","password":"secret"}`, "ada")
+	s.rest(http.MethodPut, "/roles/connectors/users/bo", "", "ada")
+	ada := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic YWRhOnNlY3JldA==")
+	for _, name := range []string{"shipping.bpmn", "picking.bpmn"} {
+		content := must[[]byte](t)(os.ReadFile("../rest/testdata/files/" + name))
+		must[*protocol.DeployResourceResponse](t)(s.DeployResource(ada, &protocol.DeployResourceRequest{
+			Resources: []*protocol.Resource{{Name: name, Content: content}},
+		}))
+	}
+	bo := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic Ym86c2VjcmV0")
+	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(bo,
+		&protocol.StreamActivatedJobsRequest{Type: "take", Timeout: 60_000}))
+	const start = `{"processDefinitionId":"shipping","variables":{"what":"lamp"}}`
+	s.rest(http.MethodPost, "/process-instances", start, "ada")
+	must[*protocol.ActivatedJob](t)(stream.Recv())
+	s.rest(http.MethodPut, "/users/bo", `{"password":"other"}`, "ada")
+	s.rest(http.MethodPost, "/process-instances", start, "ada")
+	_, err := stream.Recv()
+	expectStatus(t, err, codes.Unauthenticated, "password")
+}

@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"net"
 	"net/http"
+	"net/netip"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -17,6 +18,7 @@ import (
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/reflection"
 
+	"github.com/tutti-io/tutti/internal/fairshare"
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
@@ -60,6 +62,8 @@ type Options struct {
 	Memory *memory.Budget
 	// ReceiveTimeout limits how long a client may take to send a message (default 30 s).
 	ReceiveTimeout time.Duration
+	// TrustedProxies are exempt from the limits per client address.
+	TrustedProxies []netip.Prefix
 	// IsStarting makes health checks report NOT_SERVING until Server.MarkStarted is called.
 	IsStarting bool
 }
@@ -80,7 +84,7 @@ func NewServer(o Options) *Server {
 		o.Memory = memory.Process
 	}
 	gateway := &Gateway{handler: o.Handler, memory: o.Memory}
-	admission := newAdmission(gateway)
+	admission := newAdmission(gateway, o.TrustedProxies)
 	settings := []grpc.ServerOption{
 		grpc.NumStreamWorkers(handlerPoolSize),
 		grpc.ForceServerCodecV2(newBudgetedCodec(o.Memory)),
@@ -115,7 +119,7 @@ func (s *Server) MarkStarted() { s.health.Resume() }
 
 // Serve accepts connections until Stop is called, and then returns nil.
 func (s *Server) Serve(at net.Listener) error {
-	return s.inner.Serve(&limitListener{at, make(chan struct{}, maxConnections)})
+	return s.inner.Serve(fairshare.LimitListener(at, maxConnections, s.admission.proxies))
 }
 
 // Stop rejects new calls and waits for running calls. It cancels them when ctx is done.

@@ -5,5 +5,5 @@
 // Probes take no lock that commands wait for. Metric labels come from fixed sets (route patterns, methods, status
 // codes), so callers cannot grow the registry.
 //
-// The endpoints have no authentication. Bind the management address to loopback or a private network.
+// Health and metrics need no credentials. Sources.Guard protects all other endpoints.
 package management

@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/pprof"
+	"regexp"
 	"sort"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -26,6 +27,11 @@ type Sources struct {
 
 	Control       func() (Control, error) // fails while the server starts or stops; required with Cluster
 	TestEndpoints bool                    // allow clock changes and purge
+
+	// Guard wraps all endpoints except health and metrics. If it is nil, they are open.
+	Guard func(http.Handler) http.Handler
+	// OpenTestEndpoints exempts the endpoints of Camunda Process Test, which sends no credentials, from Guard.
+	OpenTestEndpoints bool
 }
 
 // Handler serves the management paths.
@@ -60,8 +66,25 @@ func Handler(from Sources) http.Handler {
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/actuator", http.StatusTemporaryRedirect)
 	})
-	return mux
+	if from.Guard == nil {
+		return mux
+	}
+	guarded := from.Guard(mux)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if _, route := mux.Handler(r); openRoutes.MatchString(route) ||
+			from.OpenTestEndpoints && testRoutes.MatchString(route) {
+			mux.ServeHTTP(w, r)
+		} else {
+			guarded.ServeHTTP(w, r)
+		}
+	})
 }
+
+// The route patterns that are exempt from Sources.Guard, always and with Sources.OpenTestEndpoints.
+var (
+	openRoutes = regexp.MustCompile(`^GET /(actuator/health(/\w+)?|actuator/prometheus|health|ready|startup)$`)
+	testRoutes = regexp.MustCompile(`^(\w+ /actuator/clock(/\w+)?|POST /actuator/cluster/purge|GET /actuator/cluster)$`)
+)
 
 // indexLinks returns the endpoint links for GET /actuator.
 func indexLinks(pprof bool) map[string]any {

@@ -9,15 +9,25 @@ import (
 	"net/netip"
 	"syscall"
 	"time"
+
+	"github.com/tutti-io/tutti/internal/fairshare"
 )
 
-// Listen opens a TCP listener with a connection limit below the open file limit. Errors mention flag, the option that
-// sets the address.
-func Listen(address, flag string) (net.Listener, error) {
+const (
+	// fileLimitDivisor gives each of the four listeners a fifth of the open file limit; the remainder is for storage.
+	fileLimitDivisor = 5
+	// maxConnections caps the connections per listener when the file limit is very high.
+	maxConnections = 1 << 20
+)
+
+// Listen opens a TCP listener with a connection limit below the open file limit. Each client address gets a share of
+// it, except for those of proxies. Errors mention flag, the option that sets the address.
+func Listen(address, flag string, proxies ...netip.Prefix) (net.Listener, error) {
 	listener, err := listenTCP(address)
 	switch {
 	case err == nil:
-		return newLimitListener(listener, int(max(1, min(openFileLimit()/fileLimitDivisor, maxConnections)))), nil
+		capacity := int(max(1, min(openFileLimit()/fileLimitDivisor, maxConnections)))
+		return fairshare.LimitListener(listener, capacity, proxies), nil
 	case errors.Is(err, syscall.EADDRINUSE):
 		return nil, fmt.Errorf("another process listens on %s already: stop it, or choose another address with --%s",
 			address, flag)

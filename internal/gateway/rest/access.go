@@ -26,10 +26,6 @@ const noTenant = " "
 // CurrentView authenticates r again and returns the caller's view, or nil if the session or credentials are no longer
 // valid. Long-running responses call it repeatedly.
 func (a *API) CurrentView(r *http.Request) *search.View {
-	if s, _ := r.Context().Value(sessionKey{}).(*identity.Session); s != nil &&
-		a.cluster.Directory().Session(s.ID) == nil {
-		return nil
-	}
 	principal, problem := a.requireCaller(r)
 	if problem != nil {
 		return nil

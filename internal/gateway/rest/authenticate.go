@@ -29,6 +29,7 @@ type requestInfo struct {
 	claims    identity.Claims // token claims, if any
 	tenant    string          // value of tenantHeader; empty means all of the caller's tenants
 	rawQuery  string
+	directory *identity.Directory // as it was just before the caller was authenticated
 }
 
 // requestKey is the context key of requestInfo.
@@ -46,9 +47,11 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 		if directoryTags[op.Tag] && !a.awaitCurrent(w, r) {
 			return
 		}
+		directory := a.cluster.Directory()
 		principal, claims, problem := a.admit(op.ID, r)
 		// Retry after catching up: another node may just have created the user or the permission.
 		if problem != nil && !directoryTags[op.Tag] && a.cluster.WaitApplied(r.Context()) == nil {
+			directory = a.cluster.Directory()
 			principal, claims, problem = a.admit(op.ID, r)
 		}
 		principal.Tool = local.ToolCallFrom(r.Context()).Name
@@ -62,8 +65,11 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 			WriteProblem(w, r, problem)
 			return
 		}
+		if caller := local.CallerResultFrom(r.Context()); caller != nil && a.options.Protected {
+			*caller = principal.Ref.String()
+		}
 		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), requestKey{},
-			requestInfo{op.ID, principal, claims, r.Header.Get(tenantHeader), r.URL.RawQuery})))
+			requestInfo{op.ID, principal, claims, r.Header.Get(tenantHeader), r.URL.RawQuery, directory})))
 	})
 }
 
@@ -110,6 +116,33 @@ func (a *API) RequireFullAccess(path string, next http.Handler, shared ...string
 		}
 		next.ServeHTTP(w, r)
 	})
+}
+
+// RequireAdmin restricts next to members of the role admin or, without authorization checks, to authenticated callers.
+// With authentication off it admits all callers.
+func RequireAdmin(a *API, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		principal, problem := a.requireCaller(r)
+		if problem == nil && a.cluster.Access(principal).ChecksAuthorizations() &&
+			!slices.Contains(a.cluster.Directory().Profile(principal).Roles, identity.Admin) {
+			problem = problemf(http.StatusForbidden, TitleForbidden,
+				"access denied: this endpoint requires the role %s, which '%s' does not have", identity.Admin, principal.ID)
+		}
+		if problem != nil {
+			setSecurityHeaders(w.Header())
+			WriteProblem(w, r, problem)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// CallerKey returns a string that identifies the user or client of a request, or "" if it is anonymous.
+func CallerKey(a *API, r *http.Request) string {
+	if principal, _, problem := a.identify(r); problem == nil && principal.ID != "" {
+		return principal.Ref.String()
+	}
+	return ""
 }
 
 // canReadAll reports whether a principal may read all processes of all tenants.
@@ -204,7 +237,7 @@ func (a *API) getAuthentication(
 ) (*contract.CamundaUserResult, error) {
 	r, d := requestInfoFrom(ctx), a.cluster.Directory()
 	principal, name, email := r.principal, r.claims.Value("name"), r.claims.Value("email")
-	if user := d.User(principal.ID); user != nil && r.claims == nil {
+	if user := d.User(principal.ID); user != nil && r.claims == nil && principal.Type == identity.TypeUser {
 		name, email = user.Name, user.Email
 	}
 	if principal.ID == "" {

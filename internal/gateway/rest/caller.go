@@ -52,6 +52,8 @@ func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claim
 		}
 	case err != nil:
 		return principal, nil, a.unauthorized("the token is invalid: " + err.Error())
+	case oidc.IsIDToken(claims):
+		return principal, nil, a.unauthorized("the token is invalid: expected an access token, found an ID token")
 	}
 	return a.principalFromClaims(claims, false)
 }
@@ -104,10 +106,13 @@ func (a *API) principalFromClaims(
 // principalFromSession returns the user of the request's session. A password change invalidates the session.
 func (a *API) principalFromSession(ctx context.Context) (principal identity.Principal, _ identity.Claims, _ *Problem) {
 	s, _ := ctx.Value(sessionKey{}).(*identity.Session)
-	switch {
-	// There is no session, or it was created under another authentication method.
-	case s == nil || (len(s.Token) > 0) != (a.options.Provider != nil):
-		return principal, nil, nil
+	if s == nil || (len(s.Token) > 0) != (a.options.Provider != nil) {
+		return principal, nil, nil // there is no session, or it was created under another authentication method
+	}
+	// A long request can outlive its session.
+	switch s = a.cluster.Directory().Session(s.ID); {
+	case s == nil || isPastMaxAge(s, time.Now()):
+		return principal, nil, a.unauthorized("the session has ended: log in again")
 	case a.options.Provider != nil:
 		return a.principalFromClaims(s.Claims(), true)
 	}

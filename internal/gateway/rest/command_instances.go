@@ -100,9 +100,12 @@ func (a *API) createProcessInstance(
 	}
 	limit := a.options.RequestTimeout
 	if body.AwaitCompletion && body.RequestTimeout > 0 {
-		limit = time.Duration(clampMillis(body.RequestTimeout)) * time.Millisecond
+		limit = time.Duration(capRequestTimeout(body.RequestTimeout)) * time.Millisecond
 	}
 	created, err := executeWithTimeout[*engine.Created](ctx, a, limit, cmd)
+	if err == nil && body.AwaitCompletion {
+		err = waitingRequests{a}.checkResultRecipient(ctx, created)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -4,10 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // registerJobCommands sets the handlers that job workers call.
@@ -133,16 +135,26 @@ func (a *API) activateJobs(ctx context.Context, in *contract.ActivateJobsInput) 
 		Max:     int(body.MaxJobsToActivate),
 		Fetch:   body.FetchVariable,
 		Tenants: tenants,
-		Wait:    clampMillis(body.RequestTimeout.Value()),
+		Wait:    capRequestTimeout(body.RequestTimeout.Value()),
 
 		WithLease: body.WithLease.Value(),
 	}
 	if cmd.Wait == 0 {
 		cmd.Wait = a.options.RequestTimeout.Milliseconds()
 	}
+	waiting, delay := waitingRequests{a}, time.Duration(0)
+	if cmd.Wait > 0 && !waiting.canGetJobs(ctx, cmd) { // the engine still rejects tenants of others
+		delay, cmd.Wait = min(time.Duration(cmd.Wait)*time.Millisecond, futilePollDelay), -1
+	}
 	jobs, err := secretHandlers{a}.activate(ctx, cmd)
+	if err == nil {
+		jobs, err = waiting.deliverableJobs(ctx, jobs)
+	}
 	if err != nil {
 		return nil, err
+	}
+	if delay > 0 && len(jobs) == 0 {
+		service.Sleep(ctx, delay)
 	}
 	a.releaseIfUndelivered(ctx, jobs)
 	result := &contract.JobActivationResult{Jobs: make([]contract.ActivatedJobResult, len(jobs))}

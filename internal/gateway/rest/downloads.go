@@ -17,6 +17,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/dataexport"
+	"github.com/tutti-io/tutti/internal/fairshare"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/local"
 	"github.com/tutti-io/tutti/internal/service"
@@ -38,22 +39,20 @@ type download struct {
 // Downloads serves GET path/list, path/event-log and path/analyzed-instances, which docs/guides/exporting-data.md
 // describes. next must serve the REST API.
 func Downloads(a *API, path string, next http.Handler) http.Handler {
-	slots := make(chan struct{}, maxDownloads)
+	slots := fairshare.NewSlots[identity.Ref](maxDownloads)
 	return a.mountAuthenticated(path, next, func(
-		w http.ResponseWriter, r *http.Request, _ identity.Principal, name string,
+		w http.ResponseWriter, r *http.Request, principal identity.Principal, name string,
 	) *Problem {
 		caller := callerAPI{a, r, next}
 		file, problem := parseDownload(caller, name)
 		if problem != nil {
 			return problem
 		}
-		select {
-		case slots <- struct{}{}:
-			defer func() { <-slots }()
-		default:
+		if !slots.Acquire(principal.Ref) {
 			return problemf(http.StatusServiceUnavailable, TitleResourceExhausted,
-				"%d exports are already running; try again when one has finished", maxDownloads)
+				"you have used up your share of %d concurrent exports; try again when one has finished", maxDownloads)
 		}
+		defer slots.Release(principal.Ref)
 		out := &downloadWriter{w: w, file: file}
 		err := file.write(r.Context(), caller.call, out)
 		if err != nil && out.hasStarted { // the browser must not keep an incomplete file

@@ -45,6 +45,8 @@ type APIOptions struct {
 	Logger          *slog.Logger
 	Tenants         bool // multi-tenancy is enabled
 
+	MinPasswordLength int // in characters, for passwords that callers choose
+
 	AnalyticsByAssignee bool // analytics include user task times per assignee
 
 	Maintenance *maintenance.Controller // the default keeps its state in memory and has no backups

@@ -3,7 +3,9 @@ package rest
 import (
 	"context"
 	"iter"
+	"net/http"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
@@ -76,7 +78,7 @@ func getDirectoryEntry[E any](
 
 func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 	h.CreateUser = func(ctx context.Context, in *contract.CreateUserInput) (*contract.UserCreateResult, error) {
-		user, err := newUser(&in.Body)
+		user, err := ih.newUser(&in.Body)
 		if err != nil {
 			return nil, err
 		}
@@ -87,7 +89,7 @@ func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 		return (*contract.UserCreateResult)(toUser(u)), nil
 	}
 	h.CreateAdminUser = func(ctx context.Context, in *contract.CreateAdminUserInput) (*contract.UserCreateResult, error) {
-		user, err := newUser(&in.Body)
+		user, err := ih.newUser(&in.Body)
 		if err != nil {
 			return nil, err
 		}
@@ -100,7 +102,10 @@ func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 	h.UpdateUser = func(ctx context.Context, in *contract.UpdateUserInput) (*contract.UserResult, error) {
 		user := identity.User{Username: in.Username, Name: in.Body.Name.Value(), Email: in.Body.Email.Value()}
 		if password := in.Body.Password.Value(); !isBlank(password) {
-			user.Password = identity.HashPassword(password)
+			var problem *Problem
+			if user.Password, problem = ih.hashNewPassword("password", password); problem != nil {
+				return nil, problem
+			}
 		}
 		u, err := execute[*identity.User](ctx, ih.api, &globaltables.ChangeUser{Change: globaltables.Update, User: user})
 		if err != nil {
@@ -140,16 +145,24 @@ func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 // isBlank reports whether a password is empty or only white space. Such a password is never stored.
 func isBlank(password string) bool { return strings.TrimSpace(password) == "" }
 
-func newUser(r *contract.UserRequest) (identity.User, error) {
+// hashNewPassword hashes a password that a caller has chosen, unless it is too short. field names it in the problem.
+func (ih identityHandlers) hashNewPassword(field, password string) ([]byte, *Problem) {
+	if least, found := ih.api.options.MinPasswordLength, utf8.RuneCountInString(password); found < least {
+		return nil, problemf(http.StatusBadRequest, TitleInvalidArgument,
+			"the %s must have at least %d characters, but has %d", field, least, found)
+	}
+	return identity.HashPassword(password), nil
+}
+
+func (ih identityHandlers) newUser(r *contract.UserRequest) (identity.User, error) {
 	if isBlank(r.Password) {
 		return identity.User{}, invalidField("password", "must not be blank")
 	}
-	return identity.User{
-		Username: r.Username,
-		Name:     r.Name.Value(),
-		Email:    r.Email.Value(),
-		Password: identity.HashPassword(r.Password),
-	}, nil
+	hash, problem := ih.hashNewPassword("password", r.Password)
+	if problem != nil {
+		return identity.User{}, problem
+	}
+	return identity.User{Username: r.Username, Name: r.Name.Value(), Email: r.Email.Value(), Password: hash}, nil
 }
 
 func toUser(u *identity.User) *contract.UserResult {

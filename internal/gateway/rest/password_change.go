@@ -43,9 +43,11 @@ func (ih identityHandlers) changeOwnPassword(
 		}
 		return problemf(http.StatusForbidden, "WRONG_PASSWORD", "the current password is wrong")
 	}
-	cmd := &globaltables.ChangePassword{
-		Username: user.Username, VerifiedHash: user.Password, NewHash: identity.HashPassword(given.NewPassword),
+	hash, problem := ih.hashNewPassword("new password", given.NewPassword)
+	if problem != nil {
+		return problem
 	}
+	cmd := &globaltables.ChangePassword{Username: user.Username, VerifiedHash: user.Password, NewHash: hash}
 	if session, ok := r.Context().Value(sessionKey{}).(*identity.Session); ok {
 		cmd.SessionID = session.ID
 	}

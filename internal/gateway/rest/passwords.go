@@ -9,22 +9,21 @@ import (
 	"net/http"
 	"net/netip"
 	"runtime"
-	"slices"
 	"sync"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/fairshare"
 )
 
 // Limits on the work that unauthenticated clients can cause.
 const (
-	maxFailures     = 10 // distinct wrong passwords per user and address in a failureWindow
-	failureWindow   = time.Minute
-	maxCacheEntries = 10_000 // for each of the success and failure caches
+	maxCacheEntries = 10_000 // for each cache of correct passwords
 	// maxChecks limits running and queued password checks; maxChecksPerAddress limits those of one address.
 	maxChecks, maxChecksPerAddress = 64, 16
-	// strongPasswordLength is the length in bytes from which a cached password is accepted during a lockout. Cache lookups
-	// are not throttled, so shorter passwords could be guessed that way.
+	// strongPasswordLength is the length in bytes from which a password stays valid during a lockout, at an address that
+	// has used it before. Those lookups are not throttled, so shorter passwords could be guessed that way.
 	strongPasswordLength = 16
 
 	lockoutDetail = "too many attempts with a wrong password; wait a minute before the next one"
@@ -41,27 +40,19 @@ type passwordVerifier struct {
 
 	mu              sync.Mutex
 	verified        map[passwordDigest]bool // cache of correct passwords
-	failures        map[loginSource]failures
+	exempt          map[loginAttempt]bool   // successful logins with a strong password
+	guesses         guessTable
 	checks          map[loginAttempt]chan struct{} // checks in progress; closed when finished
-	checksByAddress map[string]int                 // number of checks in progress
+	checksByAddress map[netip.Prefix]int           // number of checks in progress
 }
 
 // passwordDigest is a cache key: an HMAC of a password and the stored hash it was compared with.
 type passwordDigest [sha256.Size]byte
 
-// loginSource is the key by which failed logins are counted.
-type loginSource struct{ username, address string }
-
 type loginAttempt struct {
 	loginSource
 	password passwordDigest
 	isStrong bool
-}
-
-// failures holds the wrong passwords from one loginSource in the current failureWindow.
-type failures struct {
-	wrong []passwordDigest
-	since time.Time
 }
 
 func newPasswordVerifier(directory func() *identity.Directory, logger *slog.Logger) *passwordVerifier {
@@ -73,9 +64,10 @@ func newPasswordVerifier(directory func() *identity.Directory, logger *slog.Logg
 		secret:          make([]byte, 32),
 		compare:         identity.VerifyPassword,
 		verified:        map[passwordDigest]bool{},
-		failures:        map[loginSource]failures{},
+		exempt:          map[loginAttempt]bool{},
+		guesses:         newGuessTable(),
 		checks:          map[loginAttempt]chan struct{}{},
-		checksByAddress: map[string]int{},
+		checksByAddress: map[netip.Prefix]int{},
 	}
 	_, _ = rand.Read(l.secret) // never fails
 	return l
@@ -116,7 +108,7 @@ func (l *passwordVerifier) login(r *http.Request, username, password string) (*i
 		hash = user.Password
 	}
 	a := loginAttempt{
-		loginSource{username, clientAddress(r)},
+		loginSource{username, fairshare.AddressKey(r.RemoteAddr, nil)},
 		l.digest(hash, password),
 		len(password) >= strongPasswordLength,
 	}
@@ -149,33 +141,37 @@ func (l *passwordVerifier) digest(hash []byte, password string) passwordDigest {
 	return passwordDigest(digest.Sum(nil))
 }
 
-// clientAddress returns the address used for throttling: an IPv4 address or an IPv6 /64 network.
-func clientAddress(r *http.Request) string {
-	at, err := netip.ParseAddrPort(r.RemoteAddr)
-	if err != nil {
-		return r.RemoteAddr
-	}
-	address := at.Addr().Unmap().WithZone("")
-	if network, err := address.Prefix(64); err == nil {
-		return network.String()
-	}
-	return address.String() // IPv4 has no such prefix
-}
-
 // begin returns the state of an attempt and registers a new one. For attemptPending it also returns a channel to wait
 // on.
+//
+// A password counts towards the lockout from its arrival until it proves correct. Any response other than an immediate
+// success shows that a password is not the cached one, so refused and abandoned checks are guesses too.
 func (l *passwordVerifier) begin(a loginAttempt) (attemptState, <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	f := l.failuresOf(a.loginSource)
-	locked := len(f.wrong) >= maxFailures
-	switch {
-	case l.verified[a.password] && (a.isStrong || !locked):
+	if l.exempt[a] {
 		return attemptCorrect, nil
-	case slices.Contains(f.wrong, a.password):
+	}
+	now := l.now()
+	tried, isLocked := l.guesses.lookup(a.loginSource, now)
+	isWrong, isCounted := tried[a.password]
+	switch {
+	case isWrong:
 		return attemptWrong, nil // repeating an outdated password does not count as guessing
-	case locked:
+	case isLocked && !isCounted:
 		return attemptLocked, nil
+	case l.verified[a.password]:
+		l.guesses.remove(a.loginSource, a.password)
+		if a.isStrong {
+			addToCache(l.exempt, a)
+		}
+		return attemptCorrect, nil
+	}
+	if !isCounted && l.guesses.add(a.loginSource, a.password, now) == maxFailures {
+		l.logger.Warn("Login is temporarily locked after too many wrong passwords.",
+			"username", engine.TruncateMessage(a.username), "address", a.address.Addr().String())
+	}
+	switch {
 	case l.checks[a] != nil:
 		return attemptPending, l.checks[a]
 	case len(l.checks) >= maxChecks || l.checksByAddress[a.address] >= maxChecksPerAddress:
@@ -202,33 +198,20 @@ func (l *passwordVerifier) check(ctx context.Context, a loginAttempt, compare fu
 	if l.checksByAddress[a.address]--; l.checksByAddress[a.address] == 0 {
 		delete(l.checksByAddress, a.address)
 	}
-	switch {
-	case right:
-		if len(l.verified) >= maxCacheEntries {
-			clear(l.verified)
-		}
-		l.verified[a.password] = true
-	case compared:
-		l.recordFailure(a)
+	if right {
+		addToCache(l.verified, a.password)
+		return
+	}
+	// If the window has ended meanwhile, the next call of begin counts the password again.
+	tried, _ := l.guesses.lookup(a.loginSource, l.now())
+	if _, isCounted := tried[a.password]; isCounted && compared {
+		tried[a.password] = true
 	}
 }
 
-func (l *passwordVerifier) failuresOf(c loginSource) failures {
-	f := l.failures[c]
-	if now := l.now(); now.Sub(f.since) >= failureWindow {
-		return failures{since: now}
+func addToCache[K comparable](cache map[K]bool, key K) {
+	if len(cache) >= maxCacheEntries {
+		clear(cache)
 	}
-	return f
-}
-
-func (l *passwordVerifier) recordFailure(a loginAttempt) {
-	f := l.failuresOf(a.loginSource)
-	if f.wrong = append(f.wrong, a.password); len(f.wrong) == maxFailures {
-		l.logger.Warn("Login is temporarily locked after too many wrong passwords.", "username", a.username, "address",
-			a.address)
-	}
-	if len(l.failures) >= maxCacheEntries {
-		clear(l.failures)
-	}
-	l.failures[a.loginSource] = f
+	cache[key] = true
 }

@@ -1,14 +1,17 @@
 package rest
 
 import (
+	"context"
 	"fmt"
 	"log/slog"
 	"net/http"
+	"net/netip"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/fairshare"
 )
 
 // loginTester tries passwords with a fixed clock and counts hash comparisons.
@@ -96,6 +99,14 @@ func TestCachedStrongPasswordSurvivesLockout(t *testing.T) {
 	if got := g.try("worker", long); got != "worker" {
 		t.Errorf("the worker is locked out: %s", got)
 	}
+	g.address = "192.0.2.2:99"
+	for i := range maxFailures {
+		g.try("worker", fmt.Sprint("wrong", i))
+	}
+	if got := g.try("worker", long); !strings.Contains(got, "too many attempts") {
+		t.Errorf("an address that never had the password can guess it without a limit: %s", got)
+	}
+	g.address, hashed = "192.0.2.1:99", g.hashed
 	if got := g.try("ada", "secret"); !strings.Contains(got, "too many attempts") {
 		t.Errorf("a short password can be guessed without a limit: %s", got)
 	}
@@ -111,7 +122,7 @@ func TestConcurrentLoginsAreLimited(t *testing.T) {
 	}
 	flood := func(address string) (waiting int) {
 		for {
-			a := loginAttempt{loginSource: loginSource{fmt.Sprint(waiting), address}}
+			a := loginAttempt{loginSource: loginSource{fmt.Sprint(waiting), fairshare.AddressKey(address+":1", nil)}}
 			if known, _ := g.begin(a); known != attemptNew {
 				return waiting
 			}
@@ -140,5 +151,72 @@ func TestConcurrentLoginsAreLimited(t *testing.T) {
 	}
 	if got := g.try("eve", "x"); !strings.HasPrefix(got, "503") {
 		t.Errorf("one more gets %s", got)
+	}
+}
+
+// TestUncheckedGuessesCount never lets a guess reach the hash comparison. The missing immediate success still tells the
+// client that the guess is not the cached password.
+func TestUncheckedGuessesCount(t *testing.T) {
+	s := openProtected(t)
+	for name, guess := range map[string]func(*loginTester, loginAttempt){
+		"abandoned": func(g *loginTester, a loginAttempt) {
+			if state, _ := g.begin(a); state != attemptNew {
+				t.Fatalf("the attempt has the state %d", state)
+			}
+			gone, cancel := context.WithCancel(t.Context())
+			cancel()
+			g.check(gone, a, func() bool { panic("there is no hashing slot") })
+		},
+		"refused": func(g *loginTester, a loginAttempt) {
+			g.checksByAddress[a.address] = maxChecksPerAddress
+			if state, _ := g.begin(a); state != attemptThrottled {
+				t.Fatalf("the attempt has the state %d", state)
+			}
+		},
+	} {
+		g := newLoginTester(t, s)
+		var log strings.Builder
+		g.logger = slog.New(slog.NewTextHandler(&log, nil))
+		g.try("ada", "secret")
+		g.slots = nil
+		for i := range maxFailures {
+			if got := g.try("ada", "secret"); got != "ada" {
+				t.Fatalf("after %d %s guesses: %s", i, name, got)
+			}
+			source := loginSource{"ada", fairshare.AddressKey(g.address, nil)}
+			guess(g, loginAttempt{loginSource: source, password: passwordDigest{byte(i)}})
+		}
+		if got := g.try("ada", "secret"); !strings.Contains(got, "too many attempts") {
+			t.Errorf("%s guesses cause no lockout: %s", name, got)
+		}
+		if !strings.Contains(log.String(), "username=ada address=192.0.2.1") {
+			t.Errorf("%s guesses are logged as %q", name, log.String())
+		}
+	}
+}
+
+func TestOtherUsernamesDoNotEndALockout(t *testing.T) {
+	g := newLoginTester(t, openProtected(t))
+	g.try("ada", "secret")
+	address := fairshare.AddressKey(g.address, nil)
+	for i := range maxFailures {
+		g.begin(loginAttempt{loginSource: loginSource{"ada", address}, password: passwordDigest{byte(i)}})
+	}
+	for i := range 2 * maxTrackedUsernames {
+		g.begin(loginAttempt{loginSource: loginSource{fmt.Sprint(i), address}})
+	}
+	if got := g.try("ada", "secret"); !strings.Contains(got, "too many attempts") {
+		t.Errorf("the lockout has ended: %s", got)
+	}
+	g.address = "192.0.2.2:99"
+	if got := g.try("ada", "secret"); got != "ada" {
+		t.Errorf("another address gets %s", got)
+	}
+	for i := range 2 * maxTrackedUsernames {
+		from := netip.PrefixFrom(netip.AddrFrom4([4]byte{10, byte(i >> 16), byte(i >> 8), byte(i)}), 32)
+		g.begin(loginAttempt{loginSource: loginSource{"ada", from}})
+	}
+	if n := len(g.guesses.byAddress); n > maxTrackedUsernames {
+		t.Errorf("the guesses of %d addresses are kept", n)
 	}
 }

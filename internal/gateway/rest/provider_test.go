@@ -88,6 +88,9 @@ func (b bearerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 func (s *testServer) withToken(server *mockoidc.MockOIDC, claims jwt.MapClaims) *testServer {
 	s.t.Helper()
 	claims["iss"], claims["exp"] = server.Issuer(), time.Now().Add(time.Hour).Unix()
+	if claims["aud"] == nil {
+		claims["aud"] = server.ClientID
+	}
 	token, err := server.Keypair.SignJWT(claims)
 	if err != nil {
 		s.t.Fatal(err)
@@ -210,4 +213,42 @@ func TestProviderOutage(t *testing.T) {
 	if n := strings.Count(log.String(), "Login through the identity provider is unavailable"); n != 1 {
 		t.Errorf("the log has it %d times: %s", n, &log)
 	}
+}
+
+func TestIDTokenIsNoCredential(t *testing.T) {
+	s, server, _ := openWithProvider(t, oidc.Config{})
+	const refused = "401 found an ID token"
+	for _, c := range []struct {
+		claims jwt.MapClaims
+		want   string
+	}{
+		{jwt.MapClaims{}, "200"},
+		{jwt.MapClaims{"nonce": "n", "typ": "Bearer"}, "200"},
+		{jwt.MapClaims{"nonce": "n"}, refused},
+		{jwt.MapClaims{"at_hash": "h"}, refused},
+		{jwt.MapClaims{"c_hash": "h"}, refused},
+		{jwt.MapClaims{"typ": "ID"}, refused},
+		{jwt.MapClaims{"token_use": "id"}, refused},
+	} {
+		c.claims["sub"] = "ada"
+		s.withToken(server, c.claims).runScript(`GET /topology -> ` + c.want)
+	}
+}
+
+func TestClientCannotUseSavedFiltersOfUser(t *testing.T) {
+	s, server, o := openWithProvider(t, oidc.Config{ClientClaim: "client_id", Audiences: []string{"tutti"}})
+	filters := httptest.NewServer(NewAPI(s.cluster, o).SavedFilters("/filters", http.NotFoundHandler()))
+	defer filters.Close()
+	b := newBrowser(t, filters.URL)
+	step := func(claim, method, path, want string) []string {
+		caller := s.withToken(server, jwt.MapClaims{claim: "ada", "aud": "tutti"})
+		return []string{claim, method, path, `{"address":"/tasks"}`, want,
+			"Authorization", "Bearer " + caller.client.Transport.(bearerTransport).token}
+	}
+	b.runSteps(
+		step("sub", "PUT", "/filters/mine", "204"),
+		step("client_id", "GET", "/filters", "403 only users"),
+		step("client_id", "DELETE", "/filters/mine", "403 only users"),
+		step("sub", "GET", "/filters", "200 mine"),
+	)
 }

@@ -16,7 +16,8 @@ type savedFilter struct {
 }
 
 // SavedFilters serves the caller's saved filters: GET path lists them, PUT path/NAME saves one and DELETE path/NAME
-// deletes one. Anonymous callers share one list.
+// deletes one. Anonymous callers share one list. Clients have none: filters belong to a username, which a client id
+// can equal.
 func (a *API) SavedFilters(path string, next http.Handler) http.Handler {
 	return a.mountAuthenticated(path, next, func(
 		w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string,
@@ -54,6 +55,9 @@ func (a *API) serveSavedFilters(
 ) *Problem {
 	cmd := &globaltables.SaveView{View: identity.View{Owner: principal.ID, Name: name}}
 	switch {
+	case principal.Type == identity.TypeClient:
+		return problemf(http.StatusForbidden, TitleForbidden, "only users have saved filters, and '%s' is a client",
+			principal.ID)
 	case r.Method == http.MethodGet && name == "":
 		all := []savedFilter{}
 		for _, v := range a.cluster.Directory().Views(principal.ID) {

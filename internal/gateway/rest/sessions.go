@@ -137,7 +137,7 @@ func (s *Sessions) findSession(r *http.Request) (*identity.Session, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	used, seen := s.lastUsed[found.ID]
-	if seen && now.Sub(used) > sessionIdleTimeout || now.UnixMilli()-found.CreatedAt > maxSessionAge.Milliseconds() {
+	if seen && now.Sub(used) > sessionIdleTimeout || isPastMaxAge(found, now) {
 		return nil, false
 	}
 	if !seen && len(s.lastUsed) >= globaltables.MaxSessions {
@@ -149,6 +149,10 @@ func (s *Sessions) findSession(r *http.Request) (*identity.Session, bool) {
 	}
 	s.lastUsed[found.ID] = now
 	return found, true
+}
+
+func isPastMaxAge(s *identity.Session, now time.Time) bool {
+	return now.UnixMilli()-s.CreatedAt > maxSessionAge.Milliseconds()
 }
 
 // login starts a session from a username and password, sent as JSON or as a form.

@@ -125,7 +125,13 @@ func (s *Sessions) serveSetup(w http.ResponseWriter, r *http.Request) {
 		renderPage(w, http.StatusBadRequest, content)
 		return
 	}
-	user := identity.User{Username: content.Username, Password: identity.HashPassword(password)}
+	hash, problem := identityHandlers{s.api}.hashNewPassword("password", password)
+	if problem != nil {
+		content.Error = "The administrator was not created: " + problem.Detail + "."
+		renderPage(w, http.StatusBadRequest, content)
+		return
+	}
+	user := identity.User{Username: content.Username, Password: hash}
 	if _, err := s.api.cluster.Execute(r.Context(), identity.Principal{},
 		&globaltables.CreateAdmin{User: user}); err != nil {
 		var rejection *engine.Rejection

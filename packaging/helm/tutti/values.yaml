@@ -69,7 +69,16 @@ orchestration:
   tolerations: []
   affinity: {}
 
-# For the Prometheus operator.
+# Limits incoming connections. The lists hold NetworkPolicy peers. Probes and kubectl port-forward are not affected.
+networkPolicy:
+  enabled: true
+  # The sources that may reach the REST and gRPC APIs. If the list is empty, all may.
+  apiFrom: []
+  # The sources that may reach the management port, such as Prometheus and backup jobs. If the list is empty, none may.
+  managementFrom:
+    - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
+
+# For the Prometheus operator. Its pods must be among networkPolicy.managementFrom.
 prometheusServiceMonitor:
   enabled: false
   labels: {release: metrics}
