@@ -29,7 +29,7 @@ export async function startProxy(target, prefix = '') {
         response.resume()
         const html = process.env.DIST ? readFileSync(`${dist}/index.html`, 'utf8') : embeddedHtml
         return outgoing
-          .writeHead(200, { 'Content-Type': type, 'Content-Security-Policy': policy })
+          .writeHead(200, { 'Content-Type': type, 'Content-Security-Policy': policy.replaceAll('*:*', `*:*${prefix}`) })
           .end(html.replace('<base href="/', `<base href="${prefix}/`))
       }
       pipeline(response, outgoing.writeHead(response.statusCode, response.headers), () => {})

@@ -68,13 +68,80 @@ test('no text of a model, a form, a variable or an id becomes markup', async () 
     // Forms may contain images and links, but these must not run scripts.
     const found = await s.page.evaluate(() => ({
       exploited: globalThis.exploited,
-      handlers: document.querySelectorAll('[onerror], [onload], a[href^="javascript:"], main script').length,
       pictures: [...document.querySelectorAll('img')].filter((i) => !i.closest('.task-form')).length,
     }))
-    assert.deepEqual(found, { exploited: 0, handlers: 0, pictures: 0 }, path)
+    const handlers = await s.page.locator('[onerror], [onload], a[href^="javascript:"], main script').count()
+    assert.deepEqual({ ...found, handlers }, { exploited: 0, handlers: 0, pictures: 0 }, path)
   }
   s.allowStatus(400) // no process can have such an ID
   s.allowStatus(404) // the image in the form
   // The Content Security Policy blocks and logs handlers that fire during form-js's sanitizing.
   s.errors = s.errors.filter((e) => !e.includes('inline event handler violates'))
+})
+
+// openForm opens a new task whose form has one component.
+async function openForm(component, variables) {
+  const schema = { id: 'evil-form', type: 'default', schemaVersion: 18, components: [{ id: 'c', ...component }] }
+  await s.deploy(['evil.form', JSON.stringify(schema)])
+  const { processInstanceKey } = await s.post('/process-instances', { processDefinitionId: 'evil', variables })
+  const [task] = (await s.post('/user-tasks/search', { filter: { processInstanceKey } })).items
+  await s.open(`/tasks/${task.userTaskKey}`)
+}
+
+function upload(name, type, content) {
+  const body = new FormData()
+  body.append('file', new Blob([content], { type }), name)
+  return s.post('/documents', body)
+}
+
+// forgetViolations removes the errors that the browser logs when the Content Security Policy blocks something.
+const forgetViolations = () => (s.errors = s.errors.filter((e) => !e.includes('Content Security Policy')))
+
+test('an uploaded SVG image never becomes a page of the console', async () => {
+  const svg = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><script href="x.js"/></svg>'
+  const honest = await upload('honest.svg', 'image/svg+xml', svg)
+  const disguised = await upload('disguised.png', 'image/svg+xml', svg)
+  disguised.metadata.contentType = 'image/png' // whoever sets the variable chooses this type
+  await openForm({ type: 'documentPreview', dataSource: '=files' }, { files: [honest, disguised] })
+  const address = await s.page.locator('.task-form img[alt="disguised.png"]').getAttribute('src')
+  await s.page.locator('.fjs-document-preview-title', { hasText: 'honest.svg' }).waitFor()
+  assert.equal(await s.page.locator('.task-form img').count(), 1)
+  const [download] = await Promise.all([
+    s.page.waitForEvent('download'),
+    s.page.evaluate((address) => location.assign(address), address),
+  ])
+  assert.equal(download.url(), address)
+})
+
+test('pages load no uploaded document as a script', async () => {
+  const { documentId, contentHash } = await upload('x.js', 'text/javascript', 'globalThis.exploited = 7')
+  for (const path of ['/', '/docs/']) {
+    await s.open(path)
+    const outcome = await s.page.evaluate(
+      (src) =>
+        new Promise((resolve) => {
+          document.addEventListener('securitypolicyviolation', () => resolve('blocked by the policy'))
+          document.head.append(Object.assign(document.createElement('script'), { src, onload: () => resolve('ran') }))
+        }),
+      `${s.url}/v2/documents/${documentId}?contentHash=${contentHash}`,
+    )
+    assert.equal(outcome, 'blocked by the policy', path)
+  }
+  await s.page.goto('about:blank')
+  forgetViolations()
+})
+
+test('the HTML of a form submits nothing and stays inside its field', async () => {
+  const cover = 'position:fixed;inset:0;width:100vw;height:100vh;z-index:99999'
+  const content = `<style>p{color:rgb(1,2,3)} a{content:"{"} body{display:none} :host{contain:none!important}</style>
+    <p>Please review</p><a href="/docs/" style="${cover}"></a>
+    <form method="post" action="/v2/exporting/pause"><button>Pause</button></form>
+    <button popovertarget="above">Show</button><div id="above" popover>Above</div><dialog open>Above</dialog>`
+  await openForm({ type: 'html', content })
+  const text = s.page.getByText('Please review')
+  await text.waitFor()
+  assert.equal(await text.evaluate((p) => getComputedStyle(p).color), 'rgb(1, 2, 3)')
+  assert.equal(await s.page.locator('.fjs-form-field-html').locator('form, dialog, [popover]').count(), 0)
+  const isCovered = () => !!document.elementFromPoint(5, 5).closest('.task-form')
+  assert.equal(await s.page.evaluate(isCovered), false)
 })

@@ -60,7 +60,8 @@ export async function logOut() {
   location.href = response.status === 200 ? parseJson(await response.text()).url : withBasePath('/')
 }
 
-// consoleHeaders are sent with every request. X-Requested-With prevents the browser's login prompt on a 401.
+// consoleHeaders are sent with every request. The server requires X-Requested-With for commands that a session
+// authenticates. It also prevents the browser's login prompt on a 401.
 export const consoleHeaders: Record<string, string> = { 'X-Requested-With': 'console' }
 
 // fetchFromServer sends a request with the console's headers to a path below the base path.

@@ -21,7 +21,7 @@ import (
 // URLs for document previews.
 const contentSecurityPolicy = "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src " +
 	"'self' data: blob:; font-src 'self'; " +
-	"connect-src 'self'; object-src blob:; frame-src 'self' blob:; base-uri 'self'; form-action 'self'; " +
+	"connect-src 'self'; object-src blob:; frame-src 'self' blob:; base-uri 'self'; form-action 'none'; " +
 	"frame-ancestors 'none'"
 
 // file is a static file whose body is a complete gzip stream.
@@ -104,7 +104,7 @@ func (c *Console) servePage(w http.ResponseWriter, r *http.Request) {
 		f = c.files["/index.html"]
 	}
 	h := w.Header()
-	h.Set("Content-Security-Policy", contentSecurityPolicy)
+	h.Set("Content-Security-Policy", contentSecurityPolicy+", "+basepath.ScriptPolicy(r, "/assets/", "/theme.js"))
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("X-Frame-Options", "DENY")
 	h.Set("Referrer-Policy", "same-origin")

@@ -106,7 +106,7 @@ func findFile(name string) (*file, int, error) {
 
 func (f *file) send(w http.ResponseWriter, r *http.Request, status int) {
 	h := w.Header()
-	h.Set("Content-Security-Policy", contentSecurityPolicy)
+	h.Set("Content-Security-Policy", contentSecurityPolicy+", "+basepath.ScriptPolicy(r, Path+"assets/"))
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Cache-Control", "no-cache")

@@ -89,7 +89,7 @@ func (c *call) send(method, path string, body []byte) (*local.Response, error) {
 	}
 	r.RemoteAddr = c.header.Get(remoteAddressHeader)
 	r.Header["X-Forwarded-For"] = c.header["X-Forwarded-For"]
-	for _, name := range []string{"Authorization", "Cookie"} {
+	for _, name := range []string{"Authorization", "Cookie", "X-Requested-With"} {
 		if value := c.header.Get(name); value != "" {
 			r.Header.Set(name, value)
 		}

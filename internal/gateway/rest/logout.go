@@ -14,7 +14,7 @@ import (
 // logout ends the session. It responds with 204, or with 200 and {"url": …} if the browser must go to that URL to end
 // its session at the identity provider too.
 func (s *Sessions) logout(w http.ResponseWriter, r *http.Request) {
-	if p := s.checkOrigin(r); p != nil {
+	if p := s.checkSessionUse(r); p != nil {
 		s.reject(w, r, p)
 		return
 	}

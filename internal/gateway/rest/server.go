@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"path"
 	"runtime/debug"
+	"slices"
 	"sync"
 
 	"github.com/tutti-io/tutti/internal/gateway/contract"
@@ -96,7 +97,18 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.notFound(tracked, r)
 		return
 	}
+	if destination := r.Header.Get("Sec-Fetch-Dest"); slices.Contains(codeDestinations, destination) {
+		s.fail(tracked, r, problemf(http.StatusForbidden, TitleForbidden,
+			"a browser may not load a response of the API as %s, because users control documents and resources",
+			destination))
+		return
+	}
 	s.mux.ServeHTTP(tracked, r)
+}
+
+// codeDestinations are the values of Sec-Fetch-Dest with which a browser runs a response or applies it to a page.
+var codeDestinations = []string{
+	"script", "worker", "sharedworker", "serviceworker", "audioworklet", "paintworklet", "style", "xslt",
 }
 
 // setSecurityHeaders keeps browsers from caching, framing or rendering a response.

@@ -88,8 +88,7 @@ func (s *Sessions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if ok && r.Header.Get("Authorization") == "" {
-		// Browsers attach cookies automatically, so cookie authentication needs CSRF protection.
-		if p := s.checkOrigin(r); p != nil {
+		if p := s.checkSessionUse(r); p != nil {
 			s.reject(w, r, p)
 			return
 		}
@@ -99,6 +98,20 @@ func (s *Sessions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w = &noChallengeWriter{ResponseWriter: w}
 	}
 	s.next.ServeHTTP(w, r)
+}
+
+// checkSessionUse rejects a command with a session cookie unless a script of this server's origin sent it. Browsers
+// attach cookies automatically, also to the HTML forms of this origin, which cannot set a header.
+func (s *Sessions) checkSessionUse(r *http.Request) *Problem {
+	if p := s.checkOrigin(r); p != nil {
+		return p
+	}
+	if r.Method != http.MethodGet && r.Method != http.MethodHead && r.Header.Get("X-Requested-With") == "" {
+		return problemf(http.StatusForbidden, TitleForbidden,
+			"a %s request with a session cookie needs the header X-Requested-With: send it with any value, "+
+				"or send an Authorization header", r.Method)
+	}
+	return nil
 }
 
 func (s *Sessions) checkOrigin(r *http.Request) *Problem {

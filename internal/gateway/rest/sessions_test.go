@@ -65,6 +65,9 @@ func (b *browser) send(method, path, body string, header ...string) (int, http.H
 		r.Header.Set("Content-Type",
 			map[bool]string{true: jsonContentType, false: "application/x-www-form-urlencoded"}[body[0] == '{'])
 	}
+	if method != http.MethodGet && (body == "" || body[0] == '{') {
+		r.Header.Set("X-Requested-With", "test")
+	}
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	if r.Header.Set("Sec-Fetch-Mode", "cors"); b.page {
 		r.Header.Set("Sec-Fetch-Mode", "navigate")
@@ -116,6 +119,8 @@ func TestSessionLifecycle(t *testing.T) {
 		[]string{"same-origin POST", "POST", "/v2/jobs/search", "{}", "200"},
 		[]string{"cross-site POST", "POST", "/v2/jobs/search", "{}", "403", "Sec-Fetch-Site", "cross-site"},
 		[]string{"same-site POST", "POST", "/v2/jobs/search", "{}", "403", "Sec-Fetch-Site", "same-site"},
+		[]string{"an HTML form", "POST", "/v2/clock/reset", "", "403 needs the header", "X-Requested-With", ""},
+		[]string{"logout by an HTML form", "POST", "/logout", "", "403 needs the header", "X-Requested-With", ""},
 		[]string{"logout", "POST", "/console/logout", "", "204"},
 		anonymous,
 		[]string{"form login", "POST", "/login", "username=ada&password=secret", "204"}, me,

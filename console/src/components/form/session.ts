@@ -4,6 +4,7 @@ import { t } from '../../lib/i18n'
 import { type JsonObject, parseJson } from '../../lib/json'
 import { cloneJson, FormEdits, getAt, isSameJson, type Path } from './edits'
 import { type Field, numberRestorer, toFormValue } from './numbers'
+import { untrustedContent } from './untrusted'
 
 // FieldInstance is a rendered form-js field. A field in a dynamic list has one instance per row.
 type FieldInstance = { id: string; valuePath: Path }
@@ -28,8 +29,9 @@ export class FormSession {
     private draftKey?: string,
   ) {
     const documents = { documentEndpointBuilder: ['value', { buildUrl: documentUrl }] }
+    const additionalModules = [documents, untrustedContent, { translate: ['value', t] }]
     // Number fields report changes while they render, so debouncing is minimal instead of off.
-    const options = { container, additionalModules: [documents, { translate: ['value', t] }], debounce: 1 }
+    const options = { container, additionalModules, debounce: 1 }
     this.viewer = new Viewer(options)
     this.edits = new FormEdits(variables, (draftKey && localStorage.getItem(draftKey)) || undefined)
   }

@@ -210,7 +210,7 @@ async function run(model) {
 }
 
 async function post(address, body, headers = {}) {
-  // X-Requested-With suppresses the browser's password dialog.
+  // A session needs X-Requested-With. It also suppresses the browser's password dialog.
   const response = await fetch(withBasePath(address), { method: 'POST', body, headers: { ...headers, 'X-Requested-With': 'docs' } })
   if (response.ok) return response.json()
   if (response.status === 401) throw new Error('Authentication is required. Log in to the console, then try again.')
