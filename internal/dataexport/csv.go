@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -115,13 +116,18 @@ func prefixed(prefix string, names []string) (all []string) {
 // csvWriter writes CSV that is safe to open in a spreadsheet.
 type csvWriter struct{ out *csv.Writer }
 
+// innerFormula matches a formula inside a cell. A spreadsheet that splits at semicolons or tabs ignores the cell's
+// quotes, and so begins a new cell after each of these characters and after each line break.
+var innerFormula = regexp.MustCompile(`([;\t\r\n])([ "]*[=+\-@])`)
+
 // writeRow writes the concatenated cells. It puts an apostrophe before text that a spreadsheet would run as a formula.
 func (w csvWriter) writeRow(parts ...[]string) error {
 	cells := slices.Concat(parts...)
 	for i, cell := range cells {
 		if cell != "" && strings.ContainsAny(cell[:1], "=+-@\t\r") && (cell[0] != '-' || !json.Valid([]byte(cell))) {
-			cells[i] = "'" + cell
+			cell = "'" + cell
 		}
+		cells[i] = innerFormula.ReplaceAllString(cell, "$1'$2")
 	}
 	return w.out.Write(cells)
 }

@@ -11,10 +11,12 @@ export function downloadFile(file: File) {
   URL.revokeObjectURL(url)
 }
 
-// csvCell quotes a value, with an apostrophe before text that a spreadsheet would run as a formula.
-function csvCell(value: unknown) {
+// csvCell quotes a value, with an apostrophe before text that a spreadsheet would run as a formula. Some spreadsheets
+// begin a new cell after each semicolon, tab and line break.
+export function csvCell(value: unknown) {
   if (value === null || value === undefined) return ''
-  const text = typeof value === 'string' ? value.replace(/^[=+\-@\t\r]/, "'$&") : toJson(value)
+  const plain = typeof value === 'string' ? value.replace(/^[=+\-@\t\r]/, "'$&") : toJson(value)
+  const text = plain.replace(/([;\t\r\n])([ "]*[=+\-@])/g, "$1'$2")
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
 

@@ -210,3 +210,14 @@ func TestDownloadsSkipOnlyDeletedVariables(t *testing.T) {
 		})
 	}
 }
+
+func TestFormulasInsideCellsAreEscaped(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deployFiles("review.bpmn", reviewProcess)
+	key := s.start("review", `{"note":"a;=1+1;b\n@x\t\"+2;c-d"}`)
+	s.must("POST", "/process-instances/"+key+"/cancellation", `{}`)
+	got := s.downloadCSV("/event-log?process=review&format=csv&variable=note", "case:variable:note")
+	if want := "a;'=1+1;b\n'@x\t'\"+2;c-d"; len(got) == 0 || got[0] != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
