@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"strconv"
 
 	"github.com/tutti-io/tutti/dmn"
@@ -62,12 +63,18 @@ func evaluateDecision(tx *Tx, d *state.Decision, vars feel.Variables, n *Node) *
 		out.Failure, out.FailedDecision = err.Error(), d.ID
 	default:
 		out.Failure, out.FailedDecision = result.Failure, result.FailedDecisionID
-		for i := range result.Evaluated {
-			if i := emitDecisionInstance(tx, out, d, &result.Evaluated[i], n); i != nil {
-				out.Instances = append(out.Instances, i)
-			}
+		if addTrace(tx, out, result.Evaluated, n) {
+			out.Output = result.Output.AppendJSON(nil)
+			break
 		}
-		out.Output = result.Output.AppendJSON(nil)
+		out.Instances, out.FailedDecision = nil, d.ID
+		out.Failure = fmt.Sprintf("the evaluated decisions exceed %d, or their inputs and outputs exceed %d MB; "+
+			"a decision counts each time that it is required", maxTraceDecisions, maxTraceBytes>>20)
+		last := dmn.EvaluatedDecision{ID: d.ID, Name: d.Name}
+		out.Instances = append(out.Instances, newDecisionInstance(tx, out, &last, n))
+	}
+	for _, i := range out.Instances {
+		tx.Emit(i)
 	}
 	if len(out.Output) == 0 || out.Failure != "" {
 		out.Output = []byte("null")
@@ -75,11 +82,52 @@ func evaluateDecision(tx *Tx, d *state.Decision, vars feel.Variables, n *Node) *
 	return out
 }
 
-// emitDecisionInstance emits and returns the record of one evaluated decision. It returns nil for a business knowledge
-// model.
-func emitDecisionInstance(
-	tx *Tx, e *Evaluated, root *state.Decision, d *dmn.EvaluatedDecision, n *Node,
-) *record.DecisionInstance {
+// Limits on the decision instances of one evaluation, which are stored and returned to the caller. A decision appears
+// once for each path that requires it, so their number can grow exponentially with the size of the model.
+const (
+	maxTraceDecisions = 5_000
+	maxTraceBytes     = 16 << 20
+	traceEntryBytes   = 64 // counted for each rule, input and output in addition to its text
+)
+
+// addTrace sets e.Instances to the records of the evaluated decisions. It returns false if they exceed a limit.
+func addTrace(tx *Tx, e *Evaluated, trace []dmn.EvaluatedDecision, n *Node) bool {
+	size := 0
+	for i := range trace {
+		instance := newDecisionInstance(tx, e, &trace[i], n)
+		if instance == nil {
+			continue
+		}
+		size += len(instance.DefinitionID) + len(instance.DefinitionName) + len(instance.Result) + len(instance.Failure)
+		convert := func(id, name string, value feel.Value) (entry record.DecisionInput) {
+			if size <= maxTraceBytes {
+				entry = record.DecisionInput{ID: id, Name: name, Value: string(value.AppendJSON(nil))}
+				size += traceEntryBytes + len(id) + len(name) + len(entry.Value)
+			}
+			return entry
+		}
+		for _, in := range trace[i].Inputs {
+			instance.Inputs = append(instance.Inputs, convert(in.ID, in.Name, in.Value))
+		}
+		for _, rule := range trace[i].Rules {
+			r := record.DecisionRule{ID: rule.ID, Index: int32(rule.Index)}
+			size += traceEntryBytes + len(rule.ID)
+			for _, o := range rule.Outputs {
+				r.Outputs = append(r.Outputs, convert(o.ID, o.Name, o.Value))
+			}
+			instance.Rules = append(instance.Rules, r)
+		}
+		if e.Instances = append(e.Instances, instance); size > maxTraceBytes || len(e.Instances) > maxTraceDecisions {
+			return false
+		}
+	}
+	return true
+}
+
+// newDecisionInstance returns the next record of an evaluation, without inputs and rules. It returns nil for a business
+// knowledge model.
+func newDecisionInstance(tx *Tx, e *Evaluated, d *dmn.EvaluatedDecision, n *Node) *record.DecisionInstance {
+	root := e.Decision
 	def, index := root, len(e.Instances)+1
 	if d.ID != root.ID {
 		if def = tx.Definitions.decisionOfDeployment(root.TenantID, d.ID, root.DeploymentKey); def == nil {
@@ -111,17 +159,6 @@ func emitDecisionInstance(
 		i.RootProcessInstance, i.ElementInstanceKey = n.Instance.Root, n.Instance.Key
 		i.BusinessID = tx.Instances.Process(n.Instance.Process).BusinessID
 	}
-	for _, in := range d.Inputs {
-		i.Inputs = append(i.Inputs, record.DecisionInput{ID: in.ID, Name: in.Name, Value: string(in.Value.AppendJSON(nil))})
-	}
-	for _, rule := range d.Rules {
-		r := record.DecisionRule{ID: rule.ID, Index: int32(rule.Index)}
-		for _, o := range rule.Outputs {
-			r.Outputs = append(r.Outputs, record.DecisionInput{ID: o.ID, Name: o.Name, Value: string(o.Value.AppendJSON(nil))})
-		}
-		i.Rules = append(i.Rules, r)
-	}
-	tx.Emit(i)
 	return i
 }
 

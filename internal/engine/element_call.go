@@ -44,6 +44,9 @@ func (callActivity) begin(tx *Tx, n *Node) (bool, *Failure) {
 	if p.BusinessID, f = childBusinessID(tx, n); f != nil {
 		return false, f
 	}
+	if f := reserveCalledInstance(tx, n); f != nil {
+		return false, f
+	}
 	child := tx.Lifecycle.createInstance(m, p, n.Instance.Root)
 	n.Instance.Called = child.Instance.Key
 	tx.Instances.MarkDirty(n.Instance)
@@ -121,6 +124,7 @@ func inheritedMappingSources(tx *Tx, child *Node, el *bpmn.Element) ([]byte, *Fa
 
 // onCalledInstanceEnded continues the call activity whose child process instance has ended.
 func onCalledInstanceEnded(tx *Tx, child *Node, p *state.Process, finalState string) {
+	releaseCalledInstance(tx, child)
 	n := tx.Instances.Node(p.ParentElement)
 	if n == nil {
 		return

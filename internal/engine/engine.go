@@ -85,6 +85,8 @@ type tuning struct {
 	ReleasedSteps int                 // defaults to maxReleasedSteps
 	DuePerTick    int                 // defaults to maxDuePerTick
 	CacheEntries  int                 // defaults to maxCacheEntries; does not apply to parsed models
+	MaxCalled     int32               // defaults to maxCalledInstances
+	MaxRootBytes  int64               // defaults to maxRootBytes
 	BeforeStep    func(Step)          // optional; may panic to simulate a bug
 	OnEmit        func(record.Record) // optional; sees every record, including those that are later replaced
 }
@@ -108,6 +110,8 @@ func New(o Options, extensions Extensions) *Engine {
 			ReleasedSteps: maxReleasedSteps,
 			DuePerTick:    maxDuePerTick,
 			CacheEntries:  maxCacheEntries,
+			MaxCalled:     maxCalledInstances,
+			MaxRootBytes:  maxRootBytes,
 		},
 		latestVersions:   map[string]int64{},
 		clusterVariables: map[string]ClusterVariableContext{},

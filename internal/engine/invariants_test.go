@@ -33,7 +33,8 @@ type stateSnapshot struct {
 	stopped     map[int64]bool // root process instances
 	suspended   map[int64]bool // process instances
 	backlogs    map[int64]*state.Backlog
-	deferred    map[int64]bool // element instances with a deferred or queued step
+	deferred    map[int64]bool  // element instances with a deferred or queued step
+	scopeBytes  map[int64]int64 // size of the variables of each scope
 }
 
 func takeSnapshot(p *testPartition) *stateSnapshot {
@@ -56,6 +57,7 @@ func takeSnapshot(p *testPartition) *stateSnapshot {
 		backlogs:    map[int64]*state.Backlog{},
 		deferred:    map[int64]bool{},
 		stopped:     map[int64]bool{},
+		scopeBytes:  map[int64]int64{},
 	}
 	p.state().EachDue(-1<<63, func(d state.Due) bool { s.due[d] = true; return true })
 	p.state().Inspect(func(e state.Entry) {
@@ -84,6 +86,7 @@ func takeSnapshot(p *testPartition) *stateSnapshot {
 			s.messages[v.Key] = v
 		case *state.Variable:
 			s.variables[v.Key] = v
+			s.scopeBytes[e.Number(0)] += int64(len(e.Key[8:]) + len(v.Value) + len(v.BeforeMapping))
 		case *state.Join:
 			s.tokens[e.Number(0)] += v.Tokens
 			s.resting[e.Number(0)] += v.Tokens
@@ -167,6 +170,27 @@ func (tc *testCluster) checkInvariants(p *testPartition) {
 	}
 	s.checkOwners(report)
 	s.checkDue(report)
+	s.checkRootCounters(report)
+}
+
+// checkRootCounters checks the totals to which the limits of a root process instance apply.
+func (s *stateSnapshot) checkRootCounters(report func(string, ...any)) {
+	called, bytes := map[int64]int32{}, map[int64]int64{}
+	for key, i := range s.instances {
+		if key == i.Root {
+			continue
+		}
+		bytes[i.Root] += s.scopeBytes[key]
+		if key == i.Process {
+			called[i.Root]++
+		}
+	}
+	for key, p := range s.processes {
+		if p.CalledInstances != called[key] || p.VariableBytes != bytes[key] {
+			report("process instance %d counts %d called instances and %d bytes, but has %d and %d",
+				key, p.CalledInstances, p.VariableBytes, called[key], bytes[key])
+		}
+	}
 }
 
 // checkOwners checks that every entity and its element instance refer to each other.

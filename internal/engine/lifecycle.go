@@ -173,7 +173,7 @@ func (lc *Lifecycle) leave(n *Node) *Failure {
 func (lc *Lifecycle) remove(n *Node, state string, flows ...*bpmn.Flow) {
 	lc.tx.Incidents.Clear(n)
 	if n.Instance.HasLocals {
-		lc.tx.State.DeleteVariables(n.Instance.Key)
+		lc.tx.Variables.deleteLocals(n)
 	}
 	if n.Instance.HasCompensables {
 		deleteCompensables(lc.tx, n)

@@ -13,6 +13,9 @@ import (
 // applyInputs evaluates the input mappings in model order and stores the results as local variables of n.
 // If a mapping fails, no variable is written.
 func (vs *Variables) applyInputs(n *Node) *Failure {
+	if f := vs.checkRootBytes(n); f != nil {
+		return f
+	}
 	if !hasInputMappings(n.Element) {
 		return nil
 	}

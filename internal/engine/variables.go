@@ -69,6 +69,7 @@ func (vs *Variables) write(n *Node, name string, old *state.Variable, next state
 		}
 	}
 	vs.tx.Scheduler.bytesWritten += len(next.Value) + len(next.BeforeMapping)
+	vs.addRootBytes(n, sizeOfVariable(name, &next)-sizeOfVariable(name, old))
 	vs.tx.State.PutVariable(n.Instance.Key, name, &next)
 }
 

@@ -231,6 +231,10 @@ type Process struct {
 
 	BusinessIDPartition int32 // other partition that has reserved the business id; 0 if it is indexed here
 	HasAgents           bool  // it has agent instances
+
+	// Only for a root process instance.
+	CalledInstances int32 // active process instances below it
+	VariableBytes   int64 // size of the variables in all scopes below its own
 }
 
 // Start is an element at which a process instance begins, with the variables of its event.
@@ -260,6 +264,8 @@ func (p *Process) Fields(c *codec.Codec) {
 	c.Int32(&p.Modifications)
 	c.Int32(&p.BusinessIDPartition)
 	c.Bool(&p.HasAgents)
+	c.Int32(&p.CalledInstances)
+	c.Int64(&p.VariableBytes)
 }
 
 // Process returns the data of a process instance, or nil.
