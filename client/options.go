@@ -191,6 +191,7 @@ type callOptions struct {
 	timeout    time.Duration
 	idempotent bool
 	query      []queryOption
+	tenant     string
 }
 
 // queryOption is a query parameter set by a CallOption. Operations without that parameter reject it.
@@ -211,6 +212,12 @@ func WithDocumentID(id string) CallOption { return withQuery("WithDocumentID", "
 
 // ContentHash passes the hash from a document reference. The cluster rejects the request if it does not match.
 func ContentHash(hash string) CallOption { return withQuery("ContentHash", "contentHash", hash) }
+
+// OnlyTenant restricts a search or a document operation to one of the caller's tenants. An uploaded document then
+// belongs only to that tenant. It has no effect without multi-tenancy.
+func OnlyTenant(id string) CallOption {
+	return func(o *callOptions) { o.tenant = id }
+}
 
 // NoRetry sends a call once.
 func NoRetry() CallOption {

@@ -229,6 +229,9 @@ func (r *request) roundTrip(
 		return 0, r.requestError(err)
 	}
 	h.Header["Accept"], h.Header["User-Agent"] = acceptContent, c.userAgent
+	if r.options.tenant != "" {
+		h.Header.Set("X-Tenant", r.options.tenant)
+	}
 	if err := c.auth.Authenticate(ctx, h); err != nil {
 		if ctx.Err() != nil {
 			return 0, r.transportError(ctx, ctx.Err(), false, attempts)

@@ -24,7 +24,8 @@ func encodeMetadata(meta *document.Document) (map[string]string, error) {
 	}
 	encoded := base64.RawURLEncoding.EncodeToString(data)
 	if len(encoded) > maxMetadataBytes {
-		return nil, fmt.Errorf("%w: the file name, custom properties and other metadata are limited to %d bytes, found %d",
+		return nil, fmt.Errorf(
+			"%w: the file name, custom properties, tenant ids and other metadata are limited to %d bytes, found %d",
 			document.ErrUnsupported, maxMetadataBytes*3/4, len(data))
 	}
 	return map[string]string{metadataKey: encoded}, nil

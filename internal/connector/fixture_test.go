@@ -28,7 +28,11 @@ type fixture struct {
 
 func open(t *testing.T, change func(*connector.Options)) *fixture {
 	t.Helper()
-	c := tuttitest.New(t)
+	return openOn(t, tuttitest.New(t), change)
+}
+
+func openOn(t *testing.T, c *tuttitest.Cluster, change func(*connector.Options)) *fixture {
+	t.Helper()
 	for name, value := range secrets {
 		c.SetSecret(name, value)
 	}

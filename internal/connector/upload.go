@@ -25,8 +25,8 @@ const (
 // documentLoader returns the content of a document reference.
 type documentLoader func(reference feel.Value) ([]byte, error)
 
-// newDocumentLoader returns a loader for one request that enforces the limits.
-func newDocumentLoader(ctx context.Context, cluster *client.Client) documentLoader {
+// newDocumentLoader returns a loader for one request that enforces the limits and finds only a tenant's documents.
+func newDocumentLoader(ctx context.Context, cluster *client.Client, tenant string) documentLoader {
 	remaining, count := int64(maxUploadBytes), 0
 	return func(reference feel.Value) ([]byte, error) {
 		if count++; count > maxUploadDocuments {
@@ -38,7 +38,7 @@ func newDocumentLoader(ctx context.Context, cluster *client.Client) documentLoad
 		}
 		id := toString(entry(reference, "documentId"))
 		file, err := cluster.GetDocument(ctx, id, client.DocumentStore(toString(entry(reference, "storeId"))),
-			client.ContentHash(toString(entry(reference, "contentHash"))))
+			client.ContentHash(toString(entry(reference, "contentHash"))), client.OnlyTenant(tenant))
 		if err != nil {
 			return nil, fmt.Errorf("read document %q for the request body: %w", id, err)
 		}

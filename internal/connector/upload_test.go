@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/tutti-io/tutti/client"
+	"github.com/tutti-io/tutti/internal/connector"
+	"github.com/tutti-io/tutti/internal/gateway/local"
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
@@ -45,4 +48,34 @@ func TestDocumentUploads(t *testing.T) {
 	w.runRequest(asForm+`{file: scan, none: null, note: "hi", pages: 2}`, variables).IsCompleted().
 		HasVariable("seen", "file,scan.txt,text/plain,HELLO;note,,,hi;pages,,,2;")
 	w.runRequest(asForm+"scan", variables).HasIncidentAt("request").MessageContains("must be a context of fields")
+}
+
+// The connector's role can belong to many tenants, so each of its document requests must select the tenant of the job.
+func TestDocumentRequestsSelectTheTenantOfTheJob(t *testing.T) {
+	selected := make(chan string, 10)
+	c := tuttitest.New(t)
+	observer := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasPrefix(r.URL.Path, "/v2/documents") {
+			selected <- r.Header.Get("X-Tenant")
+		}
+		c.Handler().ServeHTTP(w, r)
+	})
+	cluster, err := client.New(client.WithoutEnvironment(),
+		client.WithHTTPClient(&http.Client{Transport: local.Transport{Handler: observer}}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { cluster.Close() })
+	w := openOn(t, c, func(o *connector.Options) { o.Cluster = cluster })
+	scan, err := c.Client().CreateDocument(t.Context(), client.CreateDocumentRequest{File: client.FileOf("a", nil)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.runRequest("method = POST\nurl = "+echoServer(t).URL+"\ndocumentReturnFormat.choice = DOCUMENT\nbody = ={a: scan}",
+		tuttitest.Vars{"scan": scan})
+	for _, request := range []string{"download", "upload"} {
+		if got := <-selected; got != "<default>" {
+			t.Errorf("the %s selected the tenant %q", request, got)
+		}
+	}
 }

@@ -50,7 +50,7 @@ func (c *httpWorker) execute(ctx context.Context, job *client.Job, secrets *secr
 	if err != nil {
 		return feel.Null, err
 	}
-	r, err := parseRequest(in, newDocumentLoader(ctx, c.cluster))
+	r, err := parseRequest(in, newDocumentLoader(ctx, c.cluster, job.TenantID))
 	if err != nil {
 		return feel.Null, err
 	}
@@ -69,7 +69,7 @@ func (c *httpWorker) execute(ctx context.Context, job *client.Job, secrets *secr
 	case a.status >= 300, r.format.isDefault(): // a redirect's body is not the resource
 		return response, nil
 	case r.format.choice == formatDocument:
-		return c.storeDocument(ctx, fileNameOf(secrets.redact(r.url)), a, response)
+		return c.storeDocument(ctx, job.TenantID, fileNameOf(secrets.redact(r.url)), a, response)
 	}
 	body, err := r.format.decode(a.body)
 	return response.With("body", body), err
@@ -131,13 +131,13 @@ func (c *httpWorker) authorize(ctx context.Context, r *request, secrets *secretR
 
 // storeDocument uploads the response body and replaces it with a document reference.
 func (c *httpWorker) storeDocument(
-	ctx context.Context, name string, a *httpResponse, response feel.Value,
+	ctx context.Context, tenant, name string, a *httpResponse, response feel.Value,
 ) (feel.Value, error) {
 	file := client.FileOf(name, a.body)
 	if kind := a.header.Get("Content-Type"); kind != "" {
 		file = file.WithType(kind)
 	}
-	document, err := c.cluster.CreateDocument(ctx, client.CreateDocumentRequest{File: file})
+	document, err := c.cluster.CreateDocument(ctx, client.CreateDocumentRequest{File: file}, client.OnlyTenant(tenant))
 	if err != nil {
 		return response, err
 	}

@@ -88,9 +88,25 @@ func parseActions(text string) map[string]Action {
 }
 
 // Write completes an entry with the action, caller and result, and emits it.
+//
+// All tenants see an entry without a tenant, so only the entries about identities and existing batch operations may
+// lack one. Any other entry whose entity is unknown belongs to the caller's first tenant.
 func Write(tx *engine.Tx, e *record.Audit, a Action, caller engine.Caller, rejection *engine.Rejection) {
 	Describe(e, a, caller)
+	if e.TenantID == "" && e.Category != "ADMIN" && e.BatchKey == "" {
+		e.TenantID = firstTenant(caller)
+	}
 	Emit(tx, e, rejection)
+}
+
+// firstTenant returns the caller's tenant with the lowest id, or the default tenant if it has none.
+func firstTenant(caller engine.Caller) string {
+	if caller.Access != nil {
+		if all, ids := caller.Access.Tenants(); !all && len(ids) > 0 {
+			return ids[0]
+		}
+	}
+	return engine.DefaultTenant
 }
 
 // Describe adds the action and the caller to an entry.
@@ -109,8 +125,16 @@ func Emit(tx *engine.Tx, e *record.Audit, rejection *engine.Rejection) {
 	if rejection != nil {
 		e.Result, e.Description = "FAIL", string(rejection.Code)
 	}
+	for _, text := range []*string{&e.EntityKey, &e.RelatedKey, &e.Description, &e.ToolName} {
+		if len(*text) > maxTextBytes {
+			*text = strings.ToValidUTF8((*text)[:maxTextBytes], "") + "..."
+		}
+	}
 	tx.Emit(e)
 }
+
+// maxTextBytes limits each text of an entry that a caller chooses. An id of 256 characters always fits.
+const maxTextBytes = 1024
 
 // FormatKey formats a key for an audit entry; 0 becomes "".
 func FormatKey(key int64) string {
@@ -169,22 +193,8 @@ func WriteBatchItem(tx *engine.Tx, entries []record.Audit, batchKey int64, batch
 	}
 }
 
-// RecordDenial audits a request that the gateway rejected for missing permissions before it became a command.
-type RecordDenial struct {
-	Operation string // API operation id
-	Entity    string // key or id from the request path, if any
-}
-
 // IsAudited reports whether an API operation is recorded in the audit log.
 func IsAudited(operation string) bool {
 	_, is := Actions[operation]
 	return is
-}
-
-// Execute implements engine.Command.
-func (c *RecordDenial) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
-	if a, is := Actions[c.Operation]; is {
-		Write(tx, &record.Audit{EntityKey: c.Entity}, a, call.Caller, &engine.Rejection{Code: engine.Forbidden})
-	}
-	return nil, nil
 }

@@ -208,6 +208,29 @@ func entriesAfter(tx *engine.Tx, cmd engine.Command, response any, last int64) [
 	return identityEntry(cmd, response)
 }
 
+// fallbackEntry returns the entry of a command that was rejected, or whose entity does not exist. It has the tenant of
+// the entity or else the tenant that the command names, unless neither exists.
+func fallbackEntry(tx *engine.Tx, cmd engine.Command) (entries []record.Audit) {
+	switch c := cmd.(type) {
+	case *engine.SetVariables:
+		entries = audit.InstanceEntry(tx, c.Scope)
+	case *batchop.ResolveInstanceIncidents, *engine.DeleteInstanceHistory, *engine.DeleteDecisionHistory:
+		entries = entriesAfter(tx, cmd, nil, 0)
+	}
+	if entries != nil {
+		return entries
+	}
+	entries = identityEntry(cmd, nil)
+	for _, tenant := range tenantsOf(cmd) {
+		// The read model keeps every tenant id forever, so a caller must not be able to invent one.
+		ref := identity.Ref{Type: identity.TypeTenant, ID: engine.TenantOrDefault(tenant)}
+		if tx.Globals.Directory().Container(ref) != nil {
+			entries[0].TenantID = ref.ID
+		}
+	}
+	return entries
+}
+
 // identityEntry returns the audit entry of an identity command, which has no tenant.
 func identityEntry(cmd engine.Command, response any) []record.Audit {
 	e := record.Audit{}

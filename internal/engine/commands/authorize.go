@@ -1,6 +1,9 @@
 package commands
 
 import (
+	"slices"
+
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
@@ -18,7 +21,23 @@ func authorize(tx *engine.Tx, cmd engine.Command, call engine.Call) *engine.Reje
 				call.Operation, engine.TenantOrDefault(tenant))
 		}
 	}
+	if c, ok := cmd.(*globaltables.ChangeClusterVariable); ok && c.Tenant == "" && !mayAffectAllTenants(tx, call.Caller) {
+		return engine.Reject(engine.Forbidden,
+			"Permission denied for the operation %s: all tenants read global variables, so only an administrator or a "+
+				"member of all tenants may change them. Use a variable of your tenant.", call.Operation)
+	}
 	return call.Authorize(subjectsOf(tx, cmd)...)
+}
+
+// mayAffectAllTenants reports whether the caller is an administrator or can access every tenant.
+func mayAffectAllTenants(tx *engine.Tx, caller engine.Caller) bool {
+	directory := tx.Globals.Directory()
+	for tenant := range directory.Containers(identity.TypeTenant) {
+		if !caller.Access.HasTenant(tenant.ID) {
+			return slices.Contains(directory.Profile(caller.Principal).Roles, identity.Admin)
+		}
+	}
+	return true
 }
 
 // tenantsOf returns the tenants that a command names. An empty string is the default tenant.

@@ -12,7 +12,7 @@ import (
 // NewEngine returns the engine of a partition, able to execute all commands.
 func NewEngine(o engine.Options) *engine.Engine {
 	return engine.New(o, engine.Extensions{
-		Execute:                execute,
+		Execute:                new(executor).execute,
 		AuditTransition:        auditTransition,
 		NewMessage:             newMessage,
 		ContinueBatchOperation: batchop.Continue,

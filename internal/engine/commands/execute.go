@@ -7,9 +7,12 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
+// executor executes the commands of one partition.
+type executor struct{ denials audit.DenialLimiter }
+
 // execute authorizes and executes a command, and writes one audit entry per affected entity in the same transaction.
 // Rejections are audited only for missing permissions, and for user tasks and incidents in the wrong state.
-func execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.Rejection) {
+func (x *executor) execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.Rejection) {
 	a, isAudited := audit.Actions[call.Operation]
 	if _, creates := cmd.(*engine.CreateInstance); creates && call.Caller.ID == "" && call.Caller.Tool == "" {
 		isAudited = false // anonymous creations are very frequent and add nothing to the instance's own record
@@ -45,8 +48,13 @@ func execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.
 		(rejection.Code != engine.InvalidState || a.Category != "USER_TASKS" && a.Entity != "INCIDENT") {
 		return value, rejection
 	}
-	if entries == nil { // the entity of a forbidden command may not exist
-		entries = identityEntry(cmd, nil)
+	if rejection != nil && rejection.IsDenial() {
+		if keep, _ := x.denials.Allow(call.Caller.Ref, tx.Now()); !keep {
+			return value, rejection
+		}
+	}
+	if entries == nil {
+		entries = fallbackEntry(tx, cmd)
 	}
 	for i := range entries {
 		audit.Write(tx, &entries[i], a, call.Caller, rejection)

@@ -252,7 +252,12 @@ var table = indexByType(
 	command(func(*globaltables.ChangePassword) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*globaltables.SaveView) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*audit.RecordSecretAccess) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
-	command(func(*audit.RecordDenial) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
+	command(func(c *audit.RecordDenial) Traits {
+		if c.Key != 0 {
+			return Traits{Route: byKey(c.Key)}
+		}
+		return Traits{Route: Route{To: FirstPartition}}
+	}, nil),
 	command(func(*globaltables.SeedIdentity) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(c *globaltables.ChangeContainer) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}

@@ -17,7 +17,8 @@ func (a *API) view(ctx context.Context) *search.View {
 	return a.viewFor(r.principal, r.tenant)
 }
 
-// tenantHeader restricts a request to one of the caller's tenants. It can only narrow the result.
+// tenantHeader restricts a request to one of the caller's tenants. It can only narrow the result, or the tenants of
+// an uploaded document.
 const tenantHeader = "X-Tenant"
 
 // noTenant replaces a requested tenant that the caller does not belong to. It leaves only rows without a tenant.

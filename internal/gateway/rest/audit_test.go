@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 func TestAuditLogRecordsOperationsInOrder(t *testing.T) {
@@ -73,35 +73,83 @@ bob COMPLETE USER_TASK <task> - FORBIDDEN FAIL USER_TASKS`
 		POST /audit-logs/search {} -> 200 "totalItems":4
 		GET /audit-logs/` + found.text("items", 0, "auditLogKey") + ` -> 403 'ADMIN' or '*'`)
 }
+func TestProcessReadersSeeOnlyEntriesOfProcesses(t *testing.T) {
+	s := openProtected(t)
+	ada := s.as("ada")
+	ada.deploy("plain.bpmn")
+	ada.start("plain", `{}`)
+	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
+	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, identity.All,
+		contract.PermissionTypeReadProcessInstance)
+	user := ada.must("POST", "/audit-logs/search", `{"filter":{"category":"ADMIN"}}`).text("items", 0, "auditLogKey")
+	s.as("bob").runScript(`
+		POST /audit-logs/search {} -> 200 "totalItems":2
+		POST /audit-logs/search {"filter":{"processDefinitionId":"plain"}} -> 200 "totalItems":2
+		GET /audit-logs/` + user + ` -> 403`)
+}
 
-func TestDenialLimiter(t *testing.T) {
-	now := time.Unix(0, 0)
-	r := denialLimiter{now: func() time.Time { return now }}
-	stored := func(principal string, times int) (n, missed int) {
-		for range times {
-			keep, before := r.allow(identity.Ref{Type: identity.TypeUser, ID: principal})
-			if missed += before; keep {
-				n++
-			}
+// TestEveryEntryAboutTenantDataHasATenant sends all commands as a user without permissions, as a member of another
+// tenant and as the owner of the data.
+func TestEveryEntryAboutTenantDataHasATenant(t *testing.T) {
+	s := openMultiTenant(t)
+	ada := s.as("ada")
+	keys := ada.populate()
+	ada.runScript(`
+		POST /users {"username":"bob","password":"secret"} -> 201
+		PUT /tenants/red/users/bob -> 204
+		PUT /tenants/red/users/ada -> 204`)
+	for _, user := range []string{"bob", "eve", "ada"} {
+		for _, c := range readCases(t, "testdata/commands.txt") {
+			s.as(user).send(c.method, expandKeys(t, c.path, keys), expandKeys(t, c.body, keys))
 		}
-		return n, missed
 	}
-	if n, _ := stored("eve", 1000); n != maxDenialsPerCaller {
-		t.Errorf("%d of one caller were audited", n)
+	found := ada.must("POST", "/audit-logs/search", `{"page":{"limit":10000}}`)
+	items, _ := found.at("items").([]any)
+	if len(items) < 100 {
+		t.Errorf("only %d entries", len(items))
 	}
-	if n, _ := stored("bob", 1); n != 1 {
-		t.Error("a second caller's denial was not audited")
+	for i, item := range items {
+		if found.at("items", i, "tenantId") == nil && found.at("items", i, "batchOperationKey") == nil &&
+			found.text("items", i, "category") != "ADMIN" {
+			t.Errorf("an entry has no tenant: %v", item)
+		}
 	}
-	all := 0
-	for i := range 100 {
-		n, _ := stored(fmt.Sprint(i), maxDenialsPerCaller)
-		all += n
+}
+
+func TestDenialsAreRecordedInTheTenantOfTheEntity(t *testing.T) {
+	s := openMultiTenant(t)
+	ada := s.as("ada")
+	ada.deploy("plain.bpmn")
+	instance := ada.start("plain", `{}`)
+	ada.runScript(`
+		POST /users {"username":"bob","password":"secret"} -> 201
+		PUT /tenants/red/users/bob -> 204`)
+	s.as("eve").runScript(`
+		POST /process-instances/` + instance + `/incident-resolution -> 404
+		PUT /element-instances/` + instance + `/variables {"variables":{"a":1}} -> 404
+		POST /process-instances {"processDefinitionId":"plain"} -> 403`)
+	s.as("bob").runScript(`
+		POST /process-instances/` + instance + `/cancellation {} -> 403
+		POST /user-tasks/` + ada.taskOf(instance) + `/completion {} -> 403
+		POST /process-instances/9000000000000000000/cancellation {} -> 403`)
+	const denials = `POST /audit-logs/search {"filter":{"result":"FAIL","category":{"$neq":"ADMIN"}}} -> 200 "totalItems":`
+	ada.runScript(denials + "5")
+	s.as("eve").runScript(denials + "1") // the unknown key, in bob's tenant
+}
+
+func TestDenialsInTheEngineAreLimited(t *testing.T) {
+	s := openMultiTenant(t)
+	ada := s.as("ada")
+	ada.deploy("plain.bpmn")
+	task := ada.taskOf(ada.start("plain", `{}`))
+	ada.must("PUT", "/clock", `{"timestamp":1893456000000}`)
+	for range 70 {
+		s.as("eve").runScript(`POST /user-tasks/` + task + `/assignment {"assignee":"` + strings.Repeat("x", 5000) +
+			`"} -> 404`)
 	}
-	if all != maxDenials-maxDenialsPerCaller-1 {
-		t.Errorf("%d of many were audited", all)
-	}
-	now = now.Add(denialWindow)
-	if n, missed := stored("eve", 1); n != 1 || missed != 1000-maxDenialsPerCaller+100*maxDenialsPerCaller-all {
-		t.Errorf("a minute later %d were audited, and %d were reported as dropped", n, missed)
+	found := ada.must("POST", "/audit-logs/search", `{"filter":{"actorId":"eve"}}`)
+	s.expect(found, 200, `"totalItems":60`)
+	if got := found.text("items", 0, "relatedEntityKey"); got != strings.Repeat("x", 1024)+"..." {
+		t.Errorf("the stored assignee has %d bytes", len(got))
 	}
 }

@@ -174,7 +174,7 @@ func (a *API) admit(operation string, r *http.Request) (identity.Principal, iden
 // mayAttempt reports whether access permits an operation on at least one resource.
 func mayAttempt(access *identity.Access, operation string, rule identity.Rule) bool {
 	if operation == "getAuditLog" && mayAttempt(access, "getProcessInstance", identity.RuleOf("getProcessInstance")) {
-		return true // see auditView
+		return true // see auditScope
 	}
 	switch rule.Resource {
 	case contract.ResourceTypeBackup, contract.ResourceTypeExporter, contract.ResourceTypeSystem:

@@ -450,6 +450,9 @@ func TestAuthorizationMatrix(t *testing.T) {
 		}
 		_, id := m.send(op, "anonymous")
 		given := m.grantAll(rule, id)
+		if isGlobalVariableOperation(op) {
+			m.joinAllTenants()
+		}
 		expect("right", "with a permission on the resource", isAllowed)
 		expect("all", "with a permission on everything", isAllowed)
 		expect("roled", "by a role", isAllowed)
@@ -467,6 +470,23 @@ func TestAuthorizationMatrix(t *testing.T) {
 	t.Logf("%d cases", cases)
 	if cases < 1100 {
 		t.Errorf("only %d cases", cases)
+	}
+}
+
+// joinAllTenants makes the callers that have permissions members of every tenant.
+func (m *matrix) joinAllTenants() {
+	var entries []identity.Entry
+	for tenant := range m.server.cluster.Directory().Containers(identity.TypeTenant) {
+		entries = append(entries,
+			&identity.Membership{Member: identity.Ref{Type: identity.TypeMappingRule, ID: "m"}, Container: tenant.Ref})
+		for _, name := range []string{"right", "all", "roled", "grouped"} {
+			entries = append(entries,
+				&identity.Membership{Member: identity.Ref{Type: identity.TypeUser, ID: name}, Container: tenant.Ref})
+		}
+	}
+	_, err := m.server.cluster.Execute(m.t.Context(), identity.Principal{}, &globaltables.SeedIdentity{Entries: entries})
+	if err != nil {
+		m.t.Fatal(err)
 	}
 }
 

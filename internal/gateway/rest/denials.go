@@ -5,54 +5,29 @@ import (
 	"log/slog"
 	"net/http"
 	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/audit"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
-// Limits on audited denials, each of which causes a disk write.
-const (
-	maxDenials          = 600 // per denialWindow
-	maxDenialsPerCaller = 60  // per denialWindow
-	denialWindow        = time.Minute
-)
-
-// denialLimiter rate-limits audit entries for denied requests, so that a caller cannot fill the disk.
-type denialLimiter struct {
-	now      func() time.Time
-	mu       sync.Mutex
-	since    time.Time
-	total    int
-	byCaller map[identity.Ref]int
-	dropped  int // denials not audited in this window
-}
-
-// allow reports whether a denial may be audited. At the start of a window it also returns the number dropped in the
-// previous one.
-func (r *denialLimiter) allow(principal identity.Ref) (keep bool, missed int) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if now := r.now(); now.Sub(r.since) >= denialWindow {
-		missed = r.dropped
-		r.since, r.total, r.dropped, r.byCaller = now, 0, 0, map[identity.Ref]int{}
-	}
-	if r.total >= maxDenials || r.byCaller[principal] >= maxDenialsPerCaller {
-		r.dropped++
-		return false, missed
-	}
-	r.total++
-	r.byCaller[principal]++
-	return true, missed
+// sharedDenialLimiter limits the audited denials of all requests to this node.
+type sharedDenialLimiter struct {
+	mu      sync.Mutex
+	limiter audit.DenialLimiter
 }
 
 // mayAuditDenial reports whether the rate limit allows an audit entry for another denial.
 func (a *API) mayAuditDenial(principal identity.Principal) bool {
-	keep, missed := a.denials.allow(principal.Ref)
+	a.denials.mu.Lock()
+	keep, missed := a.denials.limiter.Allow(principal.Ref, time.Now().UnixMilli())
+	a.denials.mu.Unlock()
 	if missed > 0 {
 		a.options.Logger.Warn("Some denied requests were not audited because of the rate limit.", "missing", missed)
 	}
@@ -73,6 +48,11 @@ func (a *API) auditDenial(op *contract.Operation, r *http.Request, principal ide
 	if names := lastPathParamPattern.FindStringSubmatch(op.Path); names != nil {
 		entity := r.PathValue(names[1])
 		cmd.Entity = strings.ToValidUTF8(entity[:min(len(entity), 256)], "")
+		key, err := strconv.ParseInt(entity, 10, 64)
+		if number := engine.PartitionOf(key); err == nil && strings.HasSuffix(names[1], "Key") &&
+			number >= 1 && number <= a.cluster.PartitionCount() {
+			cmd.Key = key
+		}
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), a.options.RequestTimeout)
 	defer cancel()

@@ -40,7 +40,7 @@ func (dh documentHandlers) register(h *contract.Handlers) {
 		if err != nil {
 			return err
 		}
-		return documentProblem(documents.Delete(ctx, in.DocumentID), in.DocumentID)
+		return documentProblem(dh.deleteVisible(ctx, documents, in.DocumentID), in.DocumentID)
 	}
 	h.CreateDocumentLink = dh.createDocumentLink
 }
@@ -93,7 +93,7 @@ func (dh documentHandlers) openDocument(
 	if err != nil {
 		return nil, err
 	}
-	f, err := documents.Open(ctx, id)
+	f, err := dh.openVisible(ctx, documents, id)
 	if err != nil {
 		return nil, documentProblem(err, id)
 	}

@@ -279,3 +279,22 @@ func FuzzUpload(f *testing.F) {
 		}
 	})
 }
+
+func TestDocumentsAreNotServedAsCode(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.expect(s.upload("/documents?documentId=code", "file=a.js: hello"), 201)
+	for destination, want := range map[string]int{"script": 403, "serviceworker": 403, "style": 403, "image": 200} {
+		r, err := http.NewRequest("GET", s.url+"/documents/code?contentHash="+hello, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Header.Set("Sec-Fetch-Dest", destination)
+		response, err := s.transport.RoundTrip(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _ = response.Body.Close(); response.StatusCode != want {
+			t.Errorf("as %s: got %d, want %d", destination, response.StatusCode, want)
+		}
+	}
+}

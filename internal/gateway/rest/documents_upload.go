@@ -39,6 +39,7 @@ type uploadedFile struct {
 type uploadForm struct {
 	files    []uploadedFile
 	metadata []contract.DocumentMetadata
+	tenants  []string // of all its documents
 }
 
 func (u *uploadForm) discard() {
@@ -66,12 +67,12 @@ func (dh documentHandlers) createDocument(
 		return nil, invalidField("documentId", fmt.Sprintf("must have 1 to %d characters, and not be '.' or '..'",
 			maxDocumentID))
 	}
-	u, err := dh.receiveForm(in.Form, "file", "metadata", 1)
+	u, err := dh.receiveForm(ctx, in.Form, "file", "metadata", 1)
 	if err != nil {
 		return nil, err
 	}
 	defer u.discard()
-	d, err := dh.storeDocument(ctx, documents, id, &u.files[0], u.metadataOf(0))
+	d, err := dh.storeDocument(ctx, documents, id, u, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +88,7 @@ func (dh documentHandlers) createDocuments(
 	if err != nil {
 		return nil, err
 	}
-	u, err := dh.receiveForm(in.Form, "files", "metadataList", maxDocuments)
+	u, err := dh.receiveForm(ctx, in.Form, "files", "metadataList", maxDocuments)
 	if err != nil {
 		return nil, err
 	}
@@ -101,8 +102,7 @@ func (dh documentHandlers) createDocuments(
 		Body:   &contract.DocumentCreationBatchResponse{},
 	}
 	for i := range u.files {
-		f, m := &u.files[i], u.metadataOf(i)
-		d, err := dh.storeDocument(ctx, documents, uuid.NewString(), f, m)
+		d, err := dh.storeDocument(ctx, documents, uuid.NewString(), u, i)
 		if err == nil {
 			out.Body.CreatedDocuments = append(out.Body.CreatedDocuments, toDocumentReference(documents.Name, d))
 			continue
@@ -113,7 +113,7 @@ func (dh documentHandlers) createDocuments(
 		}
 		out.Status = http.StatusMultiStatus
 		out.Body.FailedDocuments = append(out.Body.FailedDocuments, contract.DocumentCreationFailureDetail{
-			FileName: cmp.Or(m.FileName.Value(), f.name),
+			FileName: cmp.Or(u.metadataOf(i).FileName.Value(), u.files[i].name),
 			Status:   int32(problem.Status),
 			Title:    problem.Title,
 			Detail:   problem.Detail,
@@ -134,10 +134,14 @@ func drainForm(form *multipart.Reader, err error) {
 
 // receiveForm writes a form's files to disk as drafts and keeps their metadata in memory.
 func (dh documentHandlers) receiveForm(
-	form *multipart.Reader, files, metadata string, maxFiles int,
+	ctx context.Context, form *multipart.Reader, files, metadata string, maxFiles int,
 ) (*uploadForm, error) {
-	u := &uploadForm{}
-	err := dh.receiveParts(u, form, files, metadata, maxFiles)
+	tenants, err := dh.uploadTenants(ctx)
+	if err != nil {
+		return nil, err
+	}
+	u := &uploadForm{tenants: tenants}
+	err = dh.receiveParts(u, form, files, metadata, maxFiles)
 	switch {
 	case err != nil:
 	case len(u.files) == 0:
@@ -252,10 +256,11 @@ func (u *uploadForm) metadataOf(i int) contract.DocumentMetadata {
 	return contract.DocumentMetadata{}
 }
 
-// storeDocument commits a draft as a document. The file name and content type default to those of the form part.
+// storeDocument commits file i of a form as a document. The file name and content type default to those of its part.
 func (dh documentHandlers) storeDocument(
-	ctx context.Context, documents cluster.Documents, id string, f *uploadedFile, m contract.DocumentMetadata,
+	ctx context.Context, documents cluster.Documents, id string, u *uploadForm, i int,
 ) (*store.Document, error) {
+	f, m := &u.files[i], u.metadataOf(i)
 	if f.err != nil {
 		return nil, documentProblem(f.err, id)
 	}
@@ -266,6 +271,7 @@ func (dh documentHandlers) storeDocument(
 		ProcessDefinitionID: m.ProcessDefinitionID.Value(),
 		ProcessInstanceKey:  int64(m.ProcessInstanceKey.Value()),
 		CustomProperties:    json.RawMessage(m.CustomProperties),
+		Tenants:             u.tenants,
 	}
 	if _, _, err := mime.ParseMediaType(metadata.ContentType); metadata.ContentType != "" && err != nil {
 		return nil, invalidField("contentType", "must be a media type such as application/pdf, found '"+metadata.ContentType+

@@ -25,7 +25,7 @@ type API struct {
 	unrestricted   *search.View // view without permission or tenant filters
 	options        APIOptions
 	passwords      *passwordVerifier
-	denials        denialLimiter
+	denials        sharedDenialLimiter
 	views          viewCache
 	setupKey       string       // required to create the first administrator; empty disables setup
 	outageLoggedAt atomic.Int64 // Unix time of the last identity provider warning
@@ -83,7 +83,6 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 		unrestricted: reader.For(search.FullAccess()),
 		options:      o,
 		passwords:    newPasswordVerifier(c.Directory, o.Logger),
-		denials:      denialLimiter{now: time.Now},
 	}
 	c.OnBatchSearches(a.batches().startSearches)
 	return a

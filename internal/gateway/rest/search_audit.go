@@ -15,20 +15,18 @@ func (qh queryHandlers) registerAuditLog(h *contract.Handlers) {
 	h.SearchAuditLogs = func(
 		ctx context.Context, in *contract.SearchAuditLogsInput,
 	) (*contract.AuditLogSearchQueryResult, error) {
-		view, categories := qh.auditView(ctx)
+		scope := qh.auditScope(ctx)
 		q := search.FromRequest(&in.Body)
-		if categories != nil {
-			q.Conditions = append(q.Conditions, search.Condition{Field: "category", Op: search.In, Values: categories})
-		}
-		page, items, err := runSearch(ctx, qh.api, q, view.Audits, toAudit)
+		q.Conditions = append(q.Conditions, scope.conditions()...)
+		page, items, err := runSearch(ctx, qh.api, q, scope.view.Audits, toAudit)
 		return &contract.AuditLogSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetAuditLog = func(ctx context.Context, in *contract.GetAuditLogInput) (*contract.AuditLogResult, error) {
-		view, categories := qh.auditView(ctx)
+		scope := qh.auditScope(ctx)
 		return getByKey(ctx, qh.api, "audit log entry", in.AuditLogKey,
 			func(ctx context.Context, key int64) (*record.Audit, error) {
-				entry, err := view.Audit(ctx, key)
-				if err == nil && categories != nil && !slices.Contains(categories, any(entry.Category)) {
+				entry, err := scope.view.Audit(ctx, key)
+				if err == nil && !scope.contains(entry) {
 					return nil, permissionDenied("getAuditLog", identity.Subject{ID: entry.Category})
 				}
 				return entry, err
@@ -36,21 +34,45 @@ func (qh queryHandlers) registerAuditLog(h *contract.Handlers) {
 	}
 }
 
-// auditView returns the caller's view of the audit log and the allowed categories (nil means all). Without an audit log
-// permission, the view contains the entries of processes whose instances the caller may read.
-func (qh queryHandlers) auditView(ctx context.Context) (view *search.View, categories []any) {
+// auditScope is the part of the audit log that a caller may read: the entries of view that it contains.
+type auditScope struct {
+	view          *search.View
+	categories    []any // nil means all
+	onlyProcesses bool  // excludes the entries that name no process
+}
+
+// conditions returns the search conditions that are equivalent to contains.
+func (s auditScope) conditions() (all []search.Condition) {
+	if s.categories != nil {
+		all = append(all, search.Condition{Field: "category", Op: search.In, Values: s.categories})
+	}
+	if s.onlyProcesses {
+		all = append(all, search.Condition{Field: "processDefinitionId", Op: search.Exists, Values: []any{true}})
+	}
+	return all
+}
+
+func (s auditScope) contains(entry *record.Audit) bool {
+	return (s.categories == nil || slices.Contains(s.categories, any(entry.Category))) &&
+		(!s.onlyProcesses || entry.DefinitionID != "")
+}
+
+// auditScope returns the scope of the caller. Without an audit log permission, it contains only the entries of
+// processes whose instances the caller may read.
+func (qh queryHandlers) auditScope(ctx context.Context) auditScope {
 	access := qh.api.cluster.Access(requestInfoFrom(ctx).principal)
 	if access == nil {
-		return qh.api.unrestricted, nil
+		return auditScope{view: qh.api.unrestricted}
 	}
 	all, some := access.PermittedIDs(contract.PermissionTypeRead, contract.ResourceTypeAuditLog)
 	if !all && len(some) == 0 {
-		return qh.api.view(ctx), nil
+		return auditScope{view: qh.api.view(ctx), onlyProcesses: true}
 	}
+	scope := auditScope{view: qh.api.tenantView(access)}
 	for _, category := range some {
-		categories = append(categories, category)
+		scope.categories = append(scope.categories, category)
 	}
-	return qh.api.tenantView(access), categories
+	return scope
 }
 
 // searchUserTaskAudits searches the audit entries of a user task.

@@ -10,13 +10,20 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
+	"github.com/tutti-io/tutti/internal/s3test"
+	docstore "github.com/tutti-io/tutti/internal/storage/document"
 )
 
 // openMultiTenant starts a multi-tenant server. The user eve has all permissions, but only in the empty tenant "red".
 func openMultiTenant(t *testing.T) *testServer {
-	s := openWithChecks(t, identity.Checks{Authorizations: true, Tenants: true})
+	return openWithChecks(t, identity.Checks{Authorizations: true, Tenants: true}).addEve()
+}
+
+// addEve creates the user and the tenant of openMultiTenant.
+func (s *testServer) addEve() *testServer {
 	s.as("ada").runScript(`
 		POST /users {"username":"eve","password":"secret"} -> 201
 		POST /tenants {"tenantId":"red","name":"Red"} -> 201
@@ -152,4 +159,67 @@ func TestTenantHeaderNarrowsResults(t *testing.T) {
 			t.Errorf("tenant %q: got %d, want %d (%v)", tenant, len(found.Items), want, err)
 		}
 	}
+}
+
+func TestGlobalVariablesNeedAllTenants(t *testing.T) {
+	s := openMultiTenant(t)
+	ada, eve := s.as("ada"), s.as("eve")
+	ada.runScript(`POST /cluster-variables/global {"name":"url","value":1} -> 200`)
+	eve.runScript(`
+		POST /cluster-variables/global {"name":"other","value":2} -> 403 member of all tenants
+		PUT /cluster-variables/global/url {"value":2} -> 403 member of all tenants
+		DELETE /cluster-variables/global/url -> 403 member of all tenants
+		GET /cluster-variables/global/url -> 200 "value":"1"`)
+	ada.runScript(`PUT /tenants/%3Cdefault%3E/users/eve -> 204`)
+	eve.runScript(`PUT /cluster-variables/global/url {"value":2} -> 200`)
+}
+
+// tenantTransport selects a tenant for each request.
+type tenantTransport struct {
+	http.RoundTripper
+	tenant string
+}
+
+func (l tenantTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	r.Header.Set(tenantHeader, l.tenant)
+	return l.RoundTripper.RoundTrip(r)
+}
+
+func (s *testServer) inTenant(tenant string) *testServer {
+	other, client := *s, *s.client
+	client.Transport = tenantTransport{client.Transport, tenant}
+	other.client = &client
+	return &other
+}
+
+func TestDocumentsBelongToTheirUploadersTenants(t *testing.T) {
+	s := open(t, cluster.Options{
+		Checks:         identity.Checks{Authorizations: true, Tenants: true},
+		DocumentStores: map[string]docstore.RemoteConfig{"files": bucketOptions(s3test.New(t))},
+	}, APIOptions{Protected: true, Tenants: true})
+	s.as("").runScript(`POST /setup/user {"username":"ada","password":"secret"} -> 201`)
+	ada, eve := s.as("ada"), s.addEve().as("eve")
+	ada.runScript(`PUT /tenants/red/users/ada -> 204`)
+	for _, store := range []string{"local", "files"} {
+		upload := func(caller *testServer, id string, status int) {
+			s.expect(caller.upload("/documents?storeId="+store+"&documentId="+id, "file=a.txt: hello"), status)
+		}
+		upload(ada, "shared", 201)
+		upload(ada.inTenant("<default>"), "private", 201)
+		upload(eve.inTenant("<default>"), "foreign", 403)
+		batch := ada.inTenant("<default>").upload("/documents/batch?storeId="+store, "files=a.txt: hello")
+		query := "?storeId=" + store + "&contentHash=" + hello
+		eve.runScript(`
+			GET /documents/shared` + query + ` -> 200 hello
+			GET /documents/private` + query + ` -> 404
+			GET /documents/private?storeId=` + store + ` -> 404
+			GET /documents/` + batch.text("createdDocuments", 0, "documentId") + query + ` -> 404
+			POST /documents/private/links` + query + ` {} -> 404
+			DELETE /documents/private?storeId=` + store + ` -> 404
+			DELETE /documents/shared?storeId=` + store + ` -> 204`)
+		ada.inTenant("red").runScript(`GET /documents/private` + query + ` -> 404`)
+		ada.runScript(`GET /documents/private` + query + ` -> 200 hello`)
+	}
+	ada.runScript(`DELETE /tenants/red/users/eve -> 204`)
+	s.expect(eve.upload("/documents", "file=a.txt: hello"), 403, "you have none")
 }

@@ -85,7 +85,7 @@ func TestPollOfRevokedUserGetsNoJob(t *testing.T) {
 
 	login := api.post("/console/login", `{"username":"bo","password":"secret"}`, http.Header{})
 	cookie, _, _ := strings.Cut(login.Header().Get("Set-Cookie"), ";")
-	session := http.Header{"Cookie": {cookie}}
+	session := http.Header{"Cookie": {cookie}, "X-Requested-With": {"test"}}
 	api.expectPoll(ada, session, "jobKey", func() {})
 	api.expectPoll(ada, session, "the session has ended", func() { api.post("/console/logout", "", session) })
 

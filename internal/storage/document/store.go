@@ -37,6 +37,7 @@ type Document struct {
 	ProcessDefinitionID string          `json:"processDefinitionId,omitzero"`
 	ProcessInstanceKey  int64           `json:"processInstanceKey,omitzero"`
 	CustomProperties    json.RawMessage `json:"customProperties,omitzero"` // an object
+	Tenants             []string        `json:"tenants,omitempty"`         // its owners; none means the default tenant
 	Upload              string          `json:"upload,omitzero"`           // lets a bucket recognize a retried upload
 }
 
