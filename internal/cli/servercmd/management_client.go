@@ -11,8 +11,8 @@ import (
 )
 
 // managementCredentialsHelp is part of the help of the commands that use callManagement.
-const managementCredentialsHelp = `Unless the management port listens on loopback only, it requires the credentials of an
-administrator. Set them in the CAMUNDA_* variables that "tutti help environment" lists.`
+const managementCredentialsHelp = `Unless the management port listens on loopback only, it requires the
+credentials of an administrator. Set them in the CAMUNDA_* variables that "tutti help environment" lists.`
 
 // callManagement sends a request without a body to the management port at url. It adds the credentials from the
 // environment only if the server asks for them, since they may be meant for another cluster. A refusal of the

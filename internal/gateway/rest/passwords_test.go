@@ -95,7 +95,6 @@ func TestCachedStrongPasswordSurvivesLockout(t *testing.T) {
 			g.try(principal[0], fmt.Sprint("wrong", i))
 		}
 	}
-	hashed := g.hashed
 	if got := g.try("worker", long); got != "worker" {
 		t.Errorf("the worker is locked out: %s", got)
 	}
@@ -106,7 +105,8 @@ func TestCachedStrongPasswordSurvivesLockout(t *testing.T) {
 	if got := g.try("worker", long); !strings.Contains(got, "too many attempts") {
 		t.Errorf("an address that never had the password can guess it without a limit: %s", got)
 	}
-	g.address, hashed = "192.0.2.1:99", g.hashed
+	g.address = "192.0.2.1:99"
+	hashed := g.hashed
 	if got := g.try("ada", "secret"); !strings.Contains(got, "too many attempts") {
 		t.Errorf("a short password can be guessed without a limit: %s", got)
 	}
