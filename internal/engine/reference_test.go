@@ -151,8 +151,7 @@ func (c *referenceCase) shrink(err error) error {
 		isSmaller = false
 		try := func(candidate referenceCase) {
 			next := candidate.check(map[string]int{})
-			if next != nil && !errors.Is(next, errInvalidModel) &&
-				(errors.Is(err, reference.ErrUndecided) || !errors.Is(next, reference.ErrUndecided)) {
+			if next != nil && !errors.Is(next, errInvalidModel) && !errors.Is(next, reference.ErrUndecided) {
 				*c, err, isSmaller = candidate, next, true
 			}
 		}
