@@ -1,6 +1,7 @@
 package connector
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -228,6 +229,9 @@ func (c *webhookRequest) signedPayloads(scopes []string) (all [][]byte) {
 	if !slices.Contains(scopes, "url") {
 		return [][]byte{c.body}
 	}
+	if slices.Contains(scopes, "body") && bytes.HasPrefix(c.body, []byte("?")) {
+		return nil // the signed query of another request would pass as this body
+	}
 	for _, scheme := range []string{"https://", "http://"} {
 		text := scheme + c.http.Host + c.http.URL.EscapedPath()
 		signsBody, isGet := slices.Contains(scopes, "body"), c.http.Method == http.MethodGet
@@ -269,6 +273,9 @@ func concatenateFields(fields feel.Value) string {
 // returns nil for an ordinary request.
 func (in *webhookHandler) answerChallenge(all []*webhook, c *webhookRequest, secrets *secretResolver) (*reply, error) {
 	for _, h := range all {
+		if h.unsupported != nil { // a successful verification would hide that every event fails
+			continue
+		}
 		v, err := h.value(secrets, c.variables(), "inbound.verificationExpression")
 		if err != nil {
 			return nil, err

@@ -291,7 +291,7 @@ func TestHostileRequests(t *testing.T) {
 	}
 }
 
-func TestSignedGetRequestCannotCarryABody(t *testing.T) {
+func TestSignatureOfGetRequestCoversNoBody(t *testing.T) {
 	w := open(t, nil)
 	o := w.webhookClient(t)
 	w.deployWebhook("order", "inbound.context = order\ninbound.shouldValidateHmac = enabled\ninbound.hmacSecret = s\n"+
@@ -300,6 +300,7 @@ func TestSignedGetRequestCannotCarryABody(t *testing.T) {
 	mac.Write([]byte(o.at + "order?a=1"))
 	signature := hex.EncodeToString(mac.Sum(nil))
 	o.expect("GET order?a=1", `{"forged":true}`, "401", "X-Signature", signature)
+	o.expect("POST order?a=2", "?a=1", "401", "X-Signature", signature)
 	o.expect("GET order?a=1", "", "200", "X-Signature", signature)
 }
 
@@ -310,7 +311,7 @@ func TestWebhookWithUnsupportedSettingTriggersNothing(t *testing.T) {
 	for name, lines := range map[string]string{
 		"inbound.authorizationType":  "inbound.authorizationType = jwt",
 		"inbound.shouldValidateHmac": "inbound.shouldValidateHmac = true",
-		"synchronousResponse":        "synchronousResponse = true",
+		"synchronousResponse":        "synchronousResponse = true\ninbound.verificationExpression = ={body: 1}",
 		"inbound.auth.jwt.issuer":    jwt + "inbound.auth.jwt.audience = orders",
 		"inbound.auth.jwt.audience":  jwt + "inbound.auth.jwt.issuer = x",
 		"inbound.hmacScopes": "inbound.shouldValidateHmac = enabled\ninbound.hmacSecret = s\ninbound.hmacHeader = X\n" +

@@ -113,7 +113,7 @@ func (m *backlogReply) Handle(tx *Tx, from int32) {
 	case m.Next.Key == 0:
 	case i != nil && tx.Scheduler.isStopped(i.Root):
 		m.Next.reject(tx, from)
-	case !tx.backlogs.hold(m.Backlog, &m.Next, from): // the resumption has given up the order
+	case !tx.backlogs.hold(m.Backlog, &m.Next, from): // the resumption has exceeded maxOrderedReleases
 		tx.Outbox.scheduleHandling(&m.Next, from, 0)
 	}
 	tx.backlogs.countReply(m.Backlog)
@@ -130,7 +130,7 @@ func (m *deliveryRejected) ReportFailure(tx *Tx, from int32) { sendNext(tx, from
 func (bs *backlogs) countReply(key int64) {
 	tx := bs.tx
 	b := tx.State.Subscriptions.Backlog(key)
-	if b == nil || b.Awaited == 0 { // the reply is to a resumption that has given up the order
+	if b == nil || b.Awaited == 0 { // the reply is to a resumption that has exceeded maxOrderedReleases
 		return
 	}
 	b.Awaited--

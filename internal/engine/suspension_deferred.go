@@ -143,7 +143,7 @@ func (su *Suspensions) releaseDeferred(s Step) {
 	switch count, hasMore := su.releaseChunk(s, isOrdered); {
 	case hasMore: // the rest must be scheduled before a released step runs, or the chunk size would affect the order
 		s.Loop = flagContinuePhase
-		su.tx.Scheduler.steps += count // lets the time slice end, which bounds the pending steps
+		su.tx.Scheduler.steps += count // ends the time slice early, to bound the steps in memory
 		su.tx.Scheduler.continueUrgently(s)
 	case count > 0:
 		su.repeatRelease(s)

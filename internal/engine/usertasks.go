@@ -81,8 +81,9 @@ func (ut *UserTasks) continueTransition(n *Node) {
 		ut.tx.Incidents.Raise(n, f)
 		return
 	}
-	j.JobKind, j.ListenerEvent, j.ListenerIndex, j.UserTaskKey = kindTaskJob,
-		strings.ToUpper(bpmn.TaskListenerEvent(tr.Event).String()), tr.Finished, t.Key
+	j.JobKind, j.ListenerEvent, j.UserTaskKey = kindTaskJob, strings.ToUpper(bpmn.TaskListenerEvent(tr.Event).String()),
+		t.Key
+	j.ListenerIndex = tr.Finished + int32(len(tr.MigratedListeners))
 	j.Headers = append(mergeHeaders(elementHeaders(n.Element), j.Headers), listenerHeaders(t, tr)...)
 	ut.tx.Jobs.create(n, j)
 }

@@ -45,7 +45,7 @@ func openJobs(n *engine.Node) int32 {
 }
 
 func taskListenerType(el *bpmn.Element, l state.TaskListener) string {
-	if l.Model == 0 || int(l.Model) > len(el.TaskListeners) { // migrations of earlier builds left stale indexes
+	if l.Model == 0 || int(l.Model) > len(el.TaskListeners) { // a stored index may be out of range
 		return l.Type
 	}
 	return el.TaskListeners[l.Model-1].Type.Source

@@ -47,7 +47,7 @@ func (s *MessageSub) Fields(c *codec.Codec) {
 	c.Int64(&s.Message)
 	c.Uint64(&s.Request)
 	c.Bytes(&s.MessageVars)
-	c.Bool(new(bool)) // formerly Closed; keeps the stored layout
+	c.Bool(new(bool)) // unused; keeps the stored layout
 	c.Int64(&s.After)
 	c.Bool(&s.Moved)
 	c.String(&s.BusinessID)

@@ -47,9 +47,9 @@ func nonEmpty[T any](v []T) any {
 // formatKey returns a key in the REST API's decimal form.
 func formatKey(k int64) string { return strconv.FormatInt(k, 10) }
 
-// positiveKey returns the formatted key, or nil if k is not positive. Clients send 0 or -1 for an unset key.
-func positiveKey(k int64) any {
-	if k <= 0 {
+// keyIfSet returns the formatted key, or nil for 0 and -1, which clients send for an unset key.
+func keyIfSet(k int64) any {
+	if k == 0 || k == -1 {
 		return nil
 	}
 	return formatKey(k)

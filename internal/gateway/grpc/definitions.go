@@ -154,7 +154,7 @@ func (g *Gateway) EvaluateDecision(
 ) (*protocol.EvaluateDecisionResponse, error) {
 	body := fields{
 		"decisionDefinitionId":  nonZero(r.DecisionId),
-		"decisionDefinitionKey": positiveKey(r.DecisionKey),
+		"decisionDefinitionKey": keyIfSet(r.DecisionKey),
 		"variables":             rawJSON(r.Variables),
 		"tenantId":              nonZero(r.TenantId),
 	}

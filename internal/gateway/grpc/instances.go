@@ -21,7 +21,7 @@ func creationBody(r *protocol.CreateProcessInstanceRequest) fields {
 		"tags":               nonEmpty(r.Tags),
 		"businessId":         deref(r.BusinessId),
 	}
-	body["processDefinitionKey"] = positiveKey(r.ProcessDefinitionKey)
+	body["processDefinitionKey"] = keyIfSet(r.ProcessDefinitionKey)
 	body["processDefinitionId"], body["processDefinitionVersion"] = nonZero(r.BpmnProcessId), nonZero(r.Version)
 	var starts, runtime []fields
 	for _, i := range r.StartInstructions {
@@ -124,7 +124,7 @@ func (g *Gateway) ModifyProcessInstance(
 	for _, i := range r.ActivateInstructions {
 		activate = append(activate, fields{
 			"elementId":                  i.ElementId,
-			"ancestorElementInstanceKey": positiveKey(i.AncestorElementInstanceKey),
+			"ancestorElementInstanceKey": keyIfSet(i.AncestorElementInstanceKey),
 			"variableInstructions":       variableInstructions(i.VariableInstructions),
 		})
 	}
@@ -137,7 +137,7 @@ func (g *Gateway) ModifyProcessInstance(
 	}
 	for _, i := range r.TerminateInstructions {
 		terminate = append(terminate, fields{
-			"elementInstanceKey": positiveKey(i.ElementInstanceKey),
+			"elementInstanceKey": keyIfSet(i.ElementInstanceKey),
 			"elementId":          nonZero(i.ElementId),
 		})
 	}
@@ -161,7 +161,7 @@ func variableInstructions(list []*protocol.ModifyProcessInstanceRequest_Variable
 
 func moveInstruction(i *protocol.ModifyProcessInstanceRequest_MoveInstruction) (fields, error) {
 	source := fields{"sourceType": "byId", "sourceElementId": nonZero(i.SourceElementId)}
-	if key := positiveKey(i.SourceElementInstanceKey); key != nil {
+	if key := keyIfSet(i.SourceElementInstanceKey); key != nil {
 		source["sourceType"], source["sourceElementInstanceKey"] = "byKey", key
 	}
 	out := fields{
@@ -170,7 +170,7 @@ func moveInstruction(i *protocol.ModifyProcessInstanceRequest_MoveInstruction) (
 		"sourceElementInstruction": source,
 	}
 	var scopes []fields
-	if key := positiveKey(i.AncestorElementInstanceKey); key != nil {
+	if key := keyIfSet(i.AncestorElementInstanceKey); key != nil {
 		scopes = append(scopes, fields{"ancestorScopeType": "direct", "ancestorElementInstanceKey": key})
 	}
 	if i.InferAncestorScopeFromSourceHierarchy {
@@ -244,7 +244,7 @@ func (g *Gateway) EvaluateConditional(
 	err := g.call(ctx, http.MethodPost, "/conditionals/evaluation", fields{
 		"variables":            rawJSON(r.Variables),
 		"tenantId":             nonZero(r.TenantId),
-		"processDefinitionKey": positiveKey(r.GetProcessDefinitionKey()),
+		"processDefinitionKey": keyIfSet(r.GetProcessDefinitionKey()),
 	}, &found)
 	out := &protocol.EvaluateConditionalResponse{
 		ConditionalEvaluationKey: parseKey(found.ConditionalEvaluationKey),

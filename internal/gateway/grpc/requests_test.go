@@ -289,6 +289,7 @@ func TestEventRequests(t *testing.T) {
 		BroadcastSignal {"signalName":"s","variables":"[1]"} -> InvalidArgument variables
 		BroadcastSignal {"signalName":"s","variables":"{\"x\":2}"} -> OK "key":"@signal" & "tenantId":"<default>"
 		ACTIVATE "b"} -> OK "variables":"{\"x\":2}"
+		EvaluateConditional {"processDefinitionKey":-2,"variables":"{}"} -> NotFound
 		EvaluateConditional {"processDefinitionKey":1,"variables":"{}"} -> NotFound
 		EvaluateConditional {"processDefinitionKey":<p>,"variables":"{\"x\":3}"} -> OK \
 			"processDefinitionKey":"<p>","processInstanceKey":"@i" & "conditionalEvaluationKey":"@evaluation"

@@ -12,7 +12,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// applicableStates maps the types of batch operations on unfinished process instances to the states that they accept.
+// applicableStates maps the types of batch operations on process instances to the states that they accept.
 var applicableStates = map[string][]any{
 	record.BatchCancel:  {engine.StateActive, engine.StateSuspended},
 	record.BatchSuspend: {engine.StateActive},
@@ -20,6 +20,7 @@ var applicableStates = map[string][]any{
 	record.BatchResolve: {engine.StateActive},
 	record.BatchMigrate: {engine.StateActive},
 	record.BatchModify:  {engine.StateActive},
+	record.BatchDelete:  {"COMPLETED", "TERMINATED"},
 }
 
 // checkBatchFilter returns a 400 problem if q is not a valid selection for a batch operation type. The API reference

@@ -32,6 +32,7 @@ func TestBatchOperationsRejectContradictingFilters(t *testing.T) {
 		CANCEL {"parentProcessInstanceKey":{"$exists":true}}} -> 400 filter.parentProcessInstanceKey
 		CANCEL {"parentProcessInstanceKey":{"$exists":false}}} -> 200
 		CANCEL {"parentProcessInstanceKey":{"$neq":"1"}}} -> 200
+		POST /process-instances/deletion {"filter":{"state":"ACTIVE"}} -> 400 filter.state
 		CANCEL {"state":"COMPLETED"}} -> 400 found COMPLETED
 		CANCEL {"state":{"$in":["ACTIVE","TERMINATED"]}}} -> 400 found TERMINATED`,
 		"CANCEL ", `POST /process-instances/cancellation {"filter":`))

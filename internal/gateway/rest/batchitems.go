@@ -61,8 +61,6 @@ func (bh batchHandlers) finderFor(kind string) itemFinder {
 		})
 	case record.BatchResolve:
 		return bh.incidentFinder(bh.instanceFinder(inState, equals("hasIncident", true)))
-	case record.BatchDelete:
-		return bh.instanceFinder(search.Condition{Field: "state", Op: search.In, Values: []any{"COMPLETED", "TERMINATED"}})
 	case record.BatchUpdateJobs:
 		return bh.findOpenJobs
 	case record.BatchDeleteDecisions:
