@@ -168,8 +168,13 @@ func searchProblem(err error) error {
 	return err
 }
 
-// toTime converts Unix milliseconds to UTC, capped at cluster.MaxTime.
-func toTime(millis int64) time.Time { return time.UnixMilli(min(millis, cluster.MaxTime)).UTC() }
+// minTime is 0000-01-01T00:00:00Z in Unix milliseconds.
+const minTime = -62_167_219_200_000
+
+// toTime converts Unix milliseconds to UTC, limited to the years 0000 to 9999 that RFC 3339 can represent.
+func toTime(millis int64) time.Time {
+	return time.UnixMilli(max(minTime, min(millis, cluster.MaxTime))).UTC()
+}
 
 // optionalTime is like toTime, but 0 is absent.
 func optionalTime(millis int64) contract.Opt[time.Time] {

@@ -89,3 +89,16 @@ func TestOnlyAnEmptyStringClearsADate(t *testing.T) {
 	s.sendListened("PATCH", path, `{"action":"b"}`, s.withResult(`"corrections":{"dueDate":""}`))
 	s.runScript(`GET ` + path + `  -> 200 "dueDate":null`)
 }
+
+func TestExtremeDatesCanBeRead(t *testing.T) {
+	s, _, task := openListenedTask(t)
+	path := "/user-tasks/" + task
+	for sent, read := range map[string]string{
+		"0000-01-01T00:00:00+14:00": "0000-01-01T00:00:00.000Z",
+		"1970-01-01T00:00:00Z":      "1970-01-01T00:00:00.001Z",
+		"9999-12-31T23:00:00-12:00": "9999-12-31T23:59:59.999Z",
+	} {
+		s.sendListened("PATCH", path, `{"changeset":{"dueDate":"`+sent+`"}}`, s.withResult(`"corrections":{}`))
+		s.runScript(`GET ` + path + `  -> 200 "dueDate":"` + read + `"`)
+	}
+}

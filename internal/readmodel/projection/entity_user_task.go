@@ -1,6 +1,7 @@
 package projection
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -57,7 +58,8 @@ func (r *taskExtra) Fields(c *codec.Codec) {
 	c.Int64(&r.AssignedAt)
 }
 
-// ParseMillis converts an ISO 8601 date-time to Unix milliseconds. It returns 0 for an empty or invalid date.
+// ParseMillis converts an ISO 8601 date-time to Unix milliseconds. It returns 0 for an empty or invalid date, and
+// therefore 1 for the epoch itself.
 func ParseMillis(date string) int64 {
 	if date == "" {
 		return 0
@@ -66,7 +68,7 @@ func ParseMillis(date string) int64 {
 	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05.999999999Z0700",
 		"2006-01-02T15:04:05", "2006-01-02"} {
 		if t, err := time.Parse(layout, date); err == nil {
-			return t.UnixMilli()
+			return cmp.Or(t.UnixMilli(), 1)
 		}
 	}
 	return 0
