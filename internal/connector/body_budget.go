@@ -3,7 +3,6 @@ package connector
 import (
 	"errors"
 	"io"
-	"net/http"
 	"net/netip"
 	"sync"
 )
@@ -23,7 +22,7 @@ type bodyBudget struct {
 
 	mu        sync.Mutex
 	total     int64
-	byAddress map[string]int64 // without zero values
+	byAddress map[netip.Prefix]int64 // without zero values
 }
 
 // newBodyBudget returns a budget in which every address can send a body of bodyLimit bytes.
@@ -31,12 +30,12 @@ func newBodyBudget(bodyLimit int64) *bodyBudget {
 	return &bodyBudget{
 		maxTotal:      max(maxBodyBytesInTotal, 2*bodyLimit),
 		maxPerAddress: max(maxBodyBytesPerAddress, bodyLimit),
-		byAddress:     map[string]int64{},
+		byAddress:     map[netip.Prefix]int64{},
 	}
 }
 
 // add reserves n bytes for an address and reports whether they fit. A negative n releases bytes.
-func (b *bodyBudget) add(address string, n int64) bool {
+func (b *bodyBudget) add(address netip.Prefix, n int64) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.total+n > b.maxTotal || b.byAddress[address]+n > b.maxPerAddress {
@@ -53,7 +52,7 @@ func (b *bodyBudget) add(address string, n int64) bool {
 type budgetedReader struct {
 	source   io.Reader
 	budget   *bodyBudget
-	address  string
+	address  netip.Prefix
 	reserved int64
 }
 
@@ -68,13 +67,3 @@ func (r *budgetedReader) Read(p []byte) (int, error) {
 }
 
 func (r *budgetedReader) release() { r.budget.add(r.address, -r.reserved) }
-
-// clientAddress returns the IPv4 address or the IPv6 /64 network of a request's sender.
-func clientAddress(r *http.Request) string {
-	at, _ := netip.ParseAddrPort(r.RemoteAddr)
-	address := at.Addr().Unmap().WithZone("")
-	if network, err := address.Prefix(64); err == nil {
-		return network.String()
-	}
-	return address.String()
-}

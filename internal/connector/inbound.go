@@ -17,6 +17,7 @@ import (
 
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/fairshare"
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
@@ -115,7 +116,8 @@ func (in *webhookHandler) handle(
 	if r.ContentLength > in.limit {
 		return nil, in.bodyTooLarge()
 	}
-	body := &budgetedReader{source: http.MaxBytesReader(w, r.Body, in.limit), budget: in.budget, address: clientAddress(r)}
+	body := &budgetedReader{source: http.MaxBytesReader(w, r.Body, in.limit), budget: in.budget,
+		address: fairshare.AddressKey(r.RemoteAddr, nil)}
 	defer body.release()
 	c, err := in.readRequest(r, body)
 	if err != nil {

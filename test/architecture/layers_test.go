@@ -54,7 +54,7 @@ var allowedImports = map[string][]string{
 	"internal/cli/catalog": {},
 	"internal/config":      {"internal/gateway/basepath"},
 	"internal/connector": {"client", "bpmn", "feel", "internal/auth/oidc", "internal/secret",
-		"internal/secretstore"},
+		"internal/secretstore", "internal/fairshare"},
 	"internal/diagnostic":         {"internal/xmlread"},
 	"internal/engine/reference":   {"bpmn", "feel"},
 	"internal/diagram":            {"internal/xmlread"},
