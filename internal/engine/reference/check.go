@@ -98,7 +98,7 @@ func (s *search) tryChoices(w *world, n int, action func(*world)) bool {
 		next.choices = choices
 		action(next)
 		next.evaluateConditions()
-		next.recordHolders()
+		recordHolders(next)
 		if s.exchanges[n].IsEndless && len(next.trace) == 0 {
 			return true
 		}

@@ -115,7 +115,7 @@ func (w *world) bufferedStartMoves() (moves []func()) {
 // recordHolders follows every command and step. Tutti: an instance that was resumed or has several message events
 // reserves the oldest buffered message of each, and receives them in order. Meanwhile other instances of its process
 // skip these messages.
-func (w *world) recordHolders() {
+func recordHolders(w *world) {
 	for _, i := range w.instances {
 		isOther := func(s subscription) bool { return s.event.Message == nil }
 		events := slices.DeleteFunc(slices.Clone(i.subscriptions), isOther)
