@@ -24,10 +24,28 @@ func hasSecretInputs(n *Node) bool {
 	})
 }
 
+// mayBeRESTConnector reports whether the job type of el is the REST connector's or an expression.
+func mayBeRESTConnector(el *bpmn.Element) bool {
+	return el.Job != nil && (!el.Job.Type.Static || el.Job.Type.Source == bpmn.RESTConnectorType)
+}
+
+// MigrateSecretBindings removes the secret bindings of the migrated instance n, whose element was source, if they may
+// be meant for the REST connector and its job would be created with another type. The placeholders then stay text.
+func (vs *Variables) MigrateSecretBindings(n *Node, source *bpmn.Element) {
+	if len(n.Instance.Secrets) == 0 || !mayBeRESTConnector(source) ||
+		n.Element.Job != nil && n.Element.Job.Type.Source == source.Job.Type.Source {
+		return
+	}
+	if j := vs.tx.State.Job(n.Instance.Job); j != nil && j.JobKind == kindElementJob {
+		return // an existing job keeps its type
+	}
+	n.Instance.Secrets, n.Instance.InputDigest = nil, nil
+	vs.tx.Instances.MarkDirty(n.Instance)
+}
+
 // storeInputDigest records the inputs of n after all its mappings were applied, if n may send secrets.
 func (vs *Variables) storeInputDigest(n *Node) {
-	job := n.Element.Job
-	if job != nil && (!job.Type.Static || job.Type.Source == bpmn.RESTConnectorType) && hasSecretInputs(n) {
+	if mayBeRESTConnector(n.Element) && hasSecretInputs(n) {
 		n.Instance.InputDigest = vs.inputDigest(n)
 		vs.tx.Instances.MarkDirty(n.Instance)
 	}

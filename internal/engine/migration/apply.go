@@ -37,6 +37,7 @@ func (m *plan) move(move *instanceMove) *engine.Node {
 	if move.task != nil {
 		replaceJob(tx, n, move.task)
 	}
+	tx.Variables.MigrateSecretBindings(n, move.n.Element)
 	m.moveOwnedEntities(n, move.n.Element)
 	tx.Subscriptions.Open(n, move.newEvents)
 	tx.Records.EmitInstance(n, engine.StateActive)

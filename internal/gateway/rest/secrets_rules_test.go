@@ -121,6 +121,50 @@ func TestConnectorJobWithSecretsNeedsUnchangedInputs(t *testing.T) {
 	expectURL("without secrets", "evil")
 }
 
+func TestMigrationDoesNotRedirectSecretsOfConnector(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{Secrets: secretstore.Map{"A": "c4nary"}})
+	const listener = `<z:executionListeners><z:executionListener eventType="start" type="pause"/></z:executionListeners>`
+	const timer = `<boundaryEvent id="late" attachedToRef="task"><timerEventDefinition><timeDuration>=sla</timeDuration>` +
+		`</timerEventDefinition></boundaryEvent>`
+	activate := func(jobType string) testResponse {
+		return s.must("POST", "/jobs/activation",
+			`{"type":"`+jobType+`","timeout":600000,"maxJobsToActivate":1,"requestTimeout":-1}`)
+	}
+	inputs := inputMappings(`url <- shop; x <- =camunda.secrets.A`)
+	computed := strings.Replace(restTaskXML(inputs+listener), `type="`+bpmn.RESTConnectorType,
+		`type="=&#34;`+bpmn.RESTConnectorType+`&#34;`, 1)
+	const rest, placeholder = bpmn.RESTConnectorType, "camunda.secrets.A"
+	for name, c := range map[string]struct{ source, target, jobType, want string }{
+		"listener":      {restTaskXML(inputs + listener), serviceTaskXML(""), "work", placeholder},
+		"same mappings": {restTaskXML(inputs + listener), serviceTaskXML(inputs), "work", placeholder},
+		"computed type": {computed, serviceTaskXML(""), "work", placeholder},
+		"incident":      {restTaskXML(inputs) + timer, serviceTaskXML(""), "work", placeholder},
+		"other URL": {restTaskXML(inputs + listener),
+			restTaskXML(inputMappings(`url <- evil; x <- =camunda.secrets.A`)), rest, "<nil>"},
+		"same connector": {restTaskXML(inputs + listener), restTaskXML(inputs), rest, "c4nary"},
+		"existing job":   {restTaskXML(inputs), serviceTaskXML(inputs), rest, "c4nary"},
+		"worker's task": {serviceTaskXML(inputs + listener),
+			strings.Replace(serviceTaskXML(""), `"work"`, `"renamed"`, 1), "renamed", "c4nary"},
+	} {
+		target := s.deployElements(c.target).text("deployments", 0, "processDefinition", "processDefinitionKey")
+		s.deployElements(c.source)
+		instance := s.start("p", `{}`)
+		s.must("POST", "/process-instances/"+instance+"/migration", `{"targetProcessDefinitionKey":"`+target+
+			`","mappingInstructions":[{"sourceElementId":"task","targetElementId":"task"}]}`)
+		if strings.Contains(c.source, listener) {
+			s.must("POST", "/jobs/"+activate("pause").text("jobs", 0, "jobKey")+"/completion", `{}`)
+		}
+		if strings.Contains(c.source, timer) {
+			found := s.must("POST", "/incidents/search", `{"filter":{"processInstanceKey":"`+instance+`"}}`)
+			s.must("POST", "/incidents/"+found.text("items", 0, "incidentKey")+"/resolution", `{}`)
+		}
+		if x := fmt.Sprint(activate(c.jobType).at("jobs", 0, "variables", "x")); x != c.want {
+			t.Errorf("%s: x is %s in the job, want %s", name, x, c.want)
+		}
+		s.must("POST", "/process-instances/"+instance+"/cancellation", `{}`)
+	}
+}
+
 func TestWorkersCannotActivateJobsOfBuiltInConnector(t *testing.T) {
 	s := openProtected(t)
 	s.as("ada").runScript(`POST /jobs/activation ` + activateRESTJob + ` -> 200`)
