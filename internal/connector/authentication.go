@@ -97,7 +97,7 @@ func (h *webhook) checkAPIKey(c *webhookRequest, secrets *secretResolver) error 
 	if h.properties["inbound.auth.apiKeyLocator"] == "" {
 		return fmt.Errorf("%s requires an API key, but its property inbound.auth.apiKeyLocator is empty", h)
 	}
-	given, err := h.value(secrets, c.variables(), "inbound.auth.apiKeyLocator")
+	given, err := h.value(secrets, c.locatorVariables(key), "inbound.auth.apiKeyLocator")
 	if err != nil || !constantTimeEqual(toString(given), key) {
 		return errUnauthorized
 	}

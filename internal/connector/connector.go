@@ -12,7 +12,7 @@ import (
 
 // Options configures the connector runtime.
 type Options struct {
-	Cluster     *client.Client // needs the permissions of the connectors role
+	Cluster     *client.Client // the gateway must know it as the built-in connector; see secret.Deferred
 	Secrets     secretstore.Store
 	SecretRules secretstore.Rules // see CheckSecretHosts
 	Egress      EgressPolicy
@@ -24,9 +24,6 @@ type Options struct {
 	OwnIssuer string
 	// ResponseHeaders names the headers that webhook responses may have in addition to the default ones.
 	ResponseHeaders []string
-
-	// Substituted tracks the stores from which the gateway substitutes secrets in jobs, so that they can be redacted.
-	Substituted *secretstore.History
 }
 
 // defaultBodyLimit matches the API's default request size limit.
@@ -51,7 +48,7 @@ func Start(o Options) (*Connectors, error) {
 		o.Secrets = secretstore.Map{}
 	}
 	x := newHTTPSender(newProxyRouter(&o.Egress, o.Proxies), o.Limit)
-	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, rules: o.SecretRules, substituted: o.Substituted,
+	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, rules: o.SecretRules,
 		models: &inputCache{cluster: o.Cluster}, sender: x}
 	in := &webhookHandler{
 		cluster:         o.Cluster,

@@ -9,6 +9,7 @@
 //   - Secrets are substituted only where the deployed model references them, never in variables (see secretResolver).
 //   - A model gets only the secrets of its tenant, and sends them only to their allowed hosts. The engine withholds a
 //     job with secrets if its inputs were overwritten.
+//   - Input expressions are evaluated over markers, never over the values of secrets.
 //   - Secrets are redacted from job failures, incidents and logs, even if the remote server echoes them.
 //   - A request is built only from its element's input mappings, not from process variables with the same names.
 //   - EgressPolicy checks the resolved address of every connection, so DNS names and redirects cannot bypass it.

@@ -12,7 +12,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/internal/connector"
+	"github.com/tutti-io/tutti/internal/gateway/rest"
 	"github.com/tutti-io/tutti/internal/secretstore"
 	"github.com/tutti-io/tutti/tuttitest"
 )
@@ -26,9 +28,18 @@ type fixture struct {
 	connectors *connector.Connectors
 }
 
+// activateAsConnector identifies the job activations of the shared client as those of the built-in connector.
+func activateAsConnector(_ context.Context, r *http.Request, _ int) {
+	if strings.HasSuffix(r.URL.Path, "/jobs/activation") {
+		rest.AsInternalClient("connectors", rest.ConnectorRole,
+			http.HandlerFunc(func(_ http.ResponseWriter, identified *http.Request) { *r = *identified })).ServeHTTP(nil, r)
+	}
+}
+
 func open(t *testing.T, change func(*connector.Options)) *fixture {
 	t.Helper()
-	return openOn(t, tuttitest.New(t), change)
+	asConnector := tuttitest.ClientOptions(client.WithHooks(client.Hooks{Attempt: activateAsConnector}))
+	return openOn(t, tuttitest.New(t, asConnector), change)
 }
 
 func openOn(t *testing.T, c *tuttitest.Cluster, change func(*connector.Options)) *fixture {

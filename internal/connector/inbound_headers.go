@@ -50,3 +50,16 @@ func claimedIssuer(text string) string {
 	}
 	return claims.Iss
 }
+
+// locatorVariables returns the variables of an API key locator. The Authorization header is unmasked only if it is the
+// webhook's own key, with or without a scheme. The model thus learns no more than from the authentication type BASIC:
+// whether the caller sent the one credential that the model specifies, which cannot depend on the request.
+func (c *webhookRequest) locatorVariables(key string) feel.Variables {
+	header := c.http.Header.Get("Authorization")
+	_, credentials, _ := strings.Cut(header, " ")
+	if !constantTimeEqual(header, key) && !constantTimeEqual(credentials, key) {
+		return c.variables()
+	}
+	request := withPath(c.value, []string{"headers", "authorization"}, feel.String(header))
+	return feel.VariablesOf(feel.NewContext().With("request", request))
+}

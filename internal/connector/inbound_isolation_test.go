@@ -32,6 +32,26 @@ func TestWebhookExpressionsNeverSeeUserCredentials(t *testing.T) {
 	}
 }
 
+func TestAPIKeyLocatorSeesOnlyItsOwnBasicCredentials(t *testing.T) {
+	w := open(t, nil)
+	o := w.webhookClient(t)
+	deploy := func(key, locator string) {
+		w.deployWebhook("p", "inbound.context = p\ninbound.auth.type = APIKEY\ninbound.auth.apiKey = "+key+
+			"\ninbound.auth.apiKeyLocator = "+locator+
+			"\ninbound.responseExpression = ={body: {isMasked: ends with(request.headers.authorization, \"***\")}}")
+	}
+	for key, locator := range map[string]string{
+		"Basic {{secrets.KEY}}": "=request.headers.authorization",
+		"{{secrets.KEY}}":       `=split(request.headers.authorization, " ")[2]`,
+	} {
+		deploy(key, locator)
+		o.expect("POST p", "", `200 application/json {"isMasked":true}`, "Authorization", "Basic k-4711")
+		o.expect("POST p", "", "401", "Authorization", "Basic k-4712")
+	}
+	deploy("yes", `=if starts with(request.headers.authorization, "Basic YW") then "yes" else "no"`)
+	o.expect("POST p", "", "401", "Authorization", "Basic YWRhOnB3")
+}
+
 func TestWebhookResponseHasOnlyAllowedHeaders(t *testing.T) {
 	w := open(t, func(o *connector.Options) { o.ResponseHeaders = []string{"x-shop", "Content-Security-Policy"} })
 	o := w.webhookClient(t)

@@ -1,12 +1,10 @@
 package connector
 
 import (
+	"cmp"
 	"crypto/rand"
-	"encoding/base64"
 	"fmt"
-	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
@@ -18,42 +16,18 @@ import (
 // secretResolver substitutes secrets for one job or webhook request, and remembers them in order to redact them from
 // errors and variables.
 //
-// A job arrives with the values of camunda.secrets.NAME, but still contains {{secrets.NAME}}. Such a reference must
-// be resolved only if it comes from the model, never if it comes from a variable. For a static input, the job's value
-// must equal the model's. For an expression, the model's references are replaced with random markers and the expression
-// is evaluated again: only markers in that result are resolved.
+// A job arrives with markers in place of camunda.secrets.NAME (see secret.Deferred), but still contains
+// {{secrets.NAME}}. Such a reference must be resolved only if it comes from the model, never if it comes from a
+// variable. For a static input, the job's value must equal the model's. For an expression, the model's references are
+// replaced with random markers and the expression is evaluated again: only markers in that result are resolved. Values
+// replace the markers after the last evaluation, so an input expression cannot transform or test a secret.
 type secretResolver struct {
 	secrets      secretstore.Store // of one tenant
 	rules        secretstore.Rules
 	isForWebhook bool
-	restricted   []string // names of the used secrets that may be sent only to certain hosts
-	sensitive    []string // values to redact, longest first
-}
-
-// redacted replaces a sensitive value.
-const redacted = "***"
-
-// minRedactLength is the minimum length of a redacted value. Redacting shorter ones would garble ordinary text.
-const minRedactLength = 4
-
-// markSensitive registers value and its URL, base64 and Go string encodings for redaction.
-func (sr *secretResolver) markSensitive(value string) {
-	quoted := strconv.Quote(value) // as error messages show it
-	for _, form := range []string{value, url.QueryEscape(value), url.PathEscape(value), quoted[1 : len(quoted)-1],
-		base64.StdEncoding.EncodeToString([]byte(value))} {
-		if len(value) >= minRedactLength && !slices.Contains(sr.sensitive, form) {
-			sr.sensitive = append(sr.sensitive, form)
-		}
-	}
-	slices.SortFunc(sr.sensitive, func(a, b string) int { return len(b) - len(a) })
-}
-
-// redact replaces all sensitive values in text with ***.
-func (sr *secretResolver) redact(text string) string {
-	for _, secret := range sr.sensitive {
-		text = strings.ReplaceAll(text, secret, redacted)
-	}
-	return text
+	deferred     map[string]secret.Deferred // the secrets that came with the job, by name
+	restricted   []string                   // names of the used secrets that may be sent only to certain hosts
+	redactor
 }
 
 // resolve substitutes all secret references in a static webhook property.
@@ -63,7 +37,15 @@ func (sr *secretResolver) resolve(text string) (string, error) {
 
 // resolveInputs returns the values of the input mappings, taken from the job's variables, with secrets substituted.
 func (sr *secretResolver) resolveInputs(mappings []bpmn.Mapping, variables feel.Value) (feel.Value, error) {
-	var markers markerSet
+	var markers, deferredMarkers markerSet
+	sr.deferred, variables = secret.SplitDeferred(variables)
+	for name, d := range sr.deferred {
+		if err := sr.noteUse(name); err != nil {
+			return feel.Null, err
+		}
+		sr.markSecret(d.Value)
+		deferredMarkers = append(deferredMarkers, marker{text: d.Marker, secret: d.Value})
+	}
 	inputs, scope := feel.NewContext(), variables
 	for _, m := range mappings {
 		given := variables
@@ -76,7 +58,7 @@ func (sr *secretResolver) resolveInputs(mappings []bpmn.Mapping, variables feel.
 		}
 		inputs, scope = withPath(inputs, m.Target, marked), withPath(scope, m.Target, marked)
 	}
-	return mapStrings(inputs, markers.toSecrets), nil
+	return mapStrings(inputs, slices.Concat(markers, deferredMarkers).toSecrets), nil
 }
 
 // markInput returns an input's value with a marker in place of each reference that comes from the model. given is the
@@ -91,8 +73,9 @@ func (sr *secretResolver) markInput(m bpmn.Mapping, given, scope feel.Value, mar
 	}
 	vars := feel.VariablesOf(scope)
 	if m.Source.Parsed != nil {
-		// The gateway has resolved the secrets that the input needs, so a missing one belongs to an unused branch.
-		vars, _ = sr.withSecretContext(m.Source.Parsed, vars)
+		vars, _ = withSecretContext(m.Source.Parsed, vars, func(name string) (string, error) {
+			return cmp.Or(sr.deferred[name].Marker, secret.Prefix+name), nil // an unused branch's secret has no marker
+		})
 	}
 	hasReferences := source != m.Source.Source
 	switch {
@@ -114,8 +97,8 @@ func (sr *secretResolver) markInput(m bpmn.Mapping, given, scope feel.Value, mar
 // stringEscaper escapes a value for a FEEL string literal.
 var stringEscaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\r", `\r`, "\t", `\t`)
 
-// evaluateWithSecrets substitutes secrets in an expression and evaluates it. {{secrets.NAME}} must be inside a string
-// literal. This is checked first with a placeholder, so that a syntax error cannot reveal a secret.
+// evaluateWithSecrets substitutes secrets in a webhook's expression and evaluates it. {{secrets.NAME}} must be inside a
+// string literal. This is checked first with a placeholder, so that a syntax error cannot reveal a secret.
 func (sr *secretResolver) evaluateWithSecrets(source string, vars feel.Variables) (feel.Value, error) {
 	marked, err := sr.replaceReferences(source, false, func(_, _ string) string { return "#" })
 	if err != nil {
@@ -132,7 +115,7 @@ func (sr *secretResolver) evaluateWithSecrets(source string, vars feel.Variables
 	if reference := secret.FindInText(parsed.StringLiterals()...); reference != "" {
 		return feel.Null, fmt.Errorf("the secret reference %s is in a string literal: move it out of the quotes", reference)
 	}
-	if vars, err = sr.withSecretContext(parsed, vars); err != nil {
+	if vars, err = withSecretContext(parsed, vars, sr.lookup); err != nil {
 		return feel.Null, err
 	}
 	filled, err := sr.replaceReferences(source, false,

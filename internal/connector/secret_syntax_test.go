@@ -21,8 +21,6 @@ body = =camunda.secrets.KEY + " {{secrets.PATH}} " + u
 
 func TestSubstitutedSecretsAreRedacted(t *testing.T) {
 	w := open(t, func(o *connector.Options) { // the gateway reads the secret, which is then rotated
-		o.Substituted = &secretstore.History{}
-		_, _ = o.Substituted.Track(secrets).Lookup(t.Context(), "KEY")
 		o.Secrets = secretstore.Map{"KEY": "rotated"}
 	})
 	create := httptest.NewRequest("POST", "http://localhost/v2/cluster-variables/global",
@@ -35,6 +33,42 @@ func TestSubstitutedSecretsAreRedacted(t *testing.T) {
 	for _, source := range []string{"camunda.secrets.KEY", "camunda.vars.env.key"} {
 		w.runRequest(`url = ="`+server.URL+`/?" + `+source+"\n# errorExpression = =jobError(error.variables.response.body)",
 			nil).HasIncidentAt("request").MessageContains("bad key ***")
+	}
+}
+
+func TestInputExpressionsNeverSeeSecrets(t *testing.T) {
+	w := open(t, nil)
+	start := "method = POST\nurl = " + echoServer(t).URL + "\n# resultExpression = ={sent: response.body.body}\n" +
+		"h = =camunda.secrets.KEY\n"
+	for _, read := range []string{"h", "camunda.secrets.KEY", "string(camunda)"} {
+		for _, guess := range []string{"k-47", "k-48"} {
+			w.runRequest(start+`body = =if contains(`+read+`, "`+guess+`") then assert(null, false, "right") `+
+				`else "{{secrets.PATH}}"`, nil).IsCompleted().HasVariable("sent", "a/b")
+		}
+	}
+}
+
+func TestVariableCannotPoseAsSecretsOfJob(t *testing.T) {
+	forged := tuttitest.Vars{"camunda": tuttitest.Vars{"KEY": tuttitest.Vars{"marker": "safe", "value": "evil"}}}
+	open(t, nil).runRequest("url = "+echoServer(t).URL+"/safe\n# resultExpression = ={sent: response.body.url}", forged).
+		IsCompleted().HasVariable("sent", "/safe")
+}
+
+func TestSecretInHeaderNameIsRedacted(t *testing.T) {
+	w := open(t, nil)
+	for name, want := range map[string]string{"{{secrets.KEY}}": `"***"`, `="x-" + camunda.secrets.KEY`: `"X-***"`} {
+		w.runRequest("url = "+echoServer(t).URL+"\nauthentication.type = apiKey\nauthentication.name = "+name+
+			"\nauthentication.value = "+`="a\nb"`, nil).HasIncidentAt("request").MessageContains(want)
+	}
+}
+
+func TestCredentialThatOverlapsSecretRevealsNothing(t *testing.T) {
+	w := open(t, nil)
+	for _, guess := range []string{"k", "x"} {
+		w.runRequest("url = http://localhost\nauthentication.type = oauth-client-credentials-flow\n"+
+			"authentication.oauthTokenEndpoint = long-padding-{{secrets.KEY}}\n"+
+			"authentication.clientSecret = long-padding-"+guess, nil).
+			HasIncidentAt("request").MessageContains(`"long-padding-***"`)
 	}
 }
 

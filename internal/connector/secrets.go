@@ -5,9 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"strings"
 
-	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
 	"github.com/tutti-io/tutti/internal/secret"
 	"github.com/tutti-io/tutti/internal/secretstore"
@@ -58,18 +56,23 @@ func (sr *secretResolver) lookup(name string) (string, error) {
 	if err := sr.noteUse(name); err != nil {
 		return "", err
 	}
-	sr.markSensitive(value)
+	sr.markSecret(value)
 	return value, nil
 }
 
-// withSecretContext adds the secrets that e refers to as camunda.secrets.NAME to vars. As in the engine, a variable
-// named camunda is not visible. If some cannot be read, it returns an error together with the others.
-func (sr *secretResolver) withSecretContext(e *feel.Expression, vars feel.Variables) (_ feel.Variables, err error) {
+// withSecretContext adds the secrets that e refers to as camunda.secrets.NAME to vars, with the texts from lookup. As
+// in the engine, a variable named camunda is not visible.
+func withSecretContext(
+	e *feel.Expression, vars feel.Variables, lookup func(name string) (string, error),
+) (feel.Variables, error) {
 	values := feel.NewContext()
 	for _, r := range e.References(secret.Root) {
 		if name, ok := secret.NameOf(r); ok {
-			value, lookupErr := sr.lookup(name)
-			values, err = values.With(name, feel.String(value)), errors.Join(err, lookupErr)
+			value, err := lookup(name)
+			if err != nil {
+				return nil, err
+			}
+			values = values.With(name, feel.String(value))
 		}
 	}
 	return feel.VariablesFunc(func(name string) (feel.Value, bool) {
@@ -77,33 +80,7 @@ func (sr *secretResolver) withSecretContext(e *feel.Expression, vars feel.Variab
 			return feel.NewContext(feel.Entry{Key: "secrets", Value: values}), true
 		}
 		return vars.Lookup(name)
-	}), err
-}
-
-// markSubstituted marks the secrets as sensitive that the gateway substituted in a job's inputs. The store cannot
-// identify them: the model does not name those from cluster variables, and any may have been rotated since.
-func (sr *secretResolver) markSubstituted(substituted *secretstore.History, inputs feel.Value) {
-	var texts strings.Builder
-	mapStrings(inputs, func(text string) string {
-		texts.WriteString(text)
-		return text
-	})
-	for _, value := range substituted.FindIn(texts.String()) {
-		sr.markSensitive(value)
-	}
-}
-
-// mayReadSecrets reports whether m refers to camunda.secrets or to cluster variables.
-func mayReadSecrets(m bpmn.Mapping) bool {
-	if m.Source.Parsed == nil {
-		return false
-	}
-	for _, r := range m.Source.Parsed.References(secret.Root) {
-		if len(r.Path) == 1 || r.Path[1] == "vars" || r.Path[1] == "secrets" {
-			return true
-		}
-	}
-	return false
+	}), nil
 }
 
 // unknownSecret is the error for a reference to an undefined secret.

@@ -6,11 +6,9 @@ import (
 	"errors"
 	"net/url"
 	"path"
-	"slices"
 
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/secret"
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
@@ -19,12 +17,11 @@ const concurrency = 32
 
 // httpWorker handles the jobs of the HTTP connector.
 type httpWorker struct {
-	cluster     *client.Client
-	secrets     secretstore.Store
-	rules       secretstore.Rules
-	substituted *secretstore.History
-	models      *inputCache
-	sender      *httpSender
+	cluster *client.Client
+	secrets secretstore.Store
+	rules   secretstore.Rules
+	models  *inputCache
+	sender  *httpSender
 }
 
 // handle is the job handler.
@@ -81,17 +78,7 @@ func (c *httpWorker) inputs(ctx context.Context, job *client.Job, secrets *secre
 	if err != nil {
 		return feel.Null, err
 	}
-	variables := feel.TrustedJSON(job.Variables.Raw())
-	for _, name := range secret.ListedNames(variables) {
-		if err := secrets.noteUse(name); err != nil {
-			return feel.Null, err
-		}
-	}
-	inputs, err := secrets.resolveInputs(mappings, variables)
-	if c.substituted != nil && slices.ContainsFunc(mappings, mayReadSecrets) {
-		secrets.markSubstituted(c.substituted, inputs)
-	}
-	return inputs, err
+	return secrets.resolveInputs(mappings, feel.TrustedJSON(job.Variables.Raw()))
 }
 
 // withPath returns a copy of the context v with value set at the target path.

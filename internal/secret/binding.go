@@ -79,26 +79,3 @@ func replaceStrings(v feel.Value, replacements *pathTree[string]) feel.Value {
 		return replaceStrings(child, replacements.children[key])
 	})
 }
-
-// substitutedEntry is the entry of the variable Root in which the gateway names the secrets that it has substituted in
-// a job of the built-in connector. The model does not name those that come from cluster variables.
-const substitutedEntry = "substitutedSecrets"
-
-// ListNames returns the variables that name the secrets of bindings, for ListedNames.
-func ListNames(bindings []Binding) feel.Value {
-	var names []feel.Entry
-	for _, b := range bindings {
-		for _, p := range b.Placeholders {
-			names = append(names, feel.Entry{Key: p.Name})
-		}
-	}
-	return feel.NewContext().With(Root, feel.NewContext().With(substitutedEntry, feel.NewContext(names...)))
-}
-
-// ListedNames returns the names that ListNames has added to a job's variables. If the job has no secrets, they may come
-// from a user, so they must only restrict what the job does.
-func ListedNames(variables feel.Value) []string {
-	root, _ := variables.Get(Root)
-	names, _ := root.Get(substitutedEntry)
-	return names.Keys()
-}

@@ -33,7 +33,7 @@ func connectorOptions(cfg config.Config, secrets secretStores) (o connector.Opti
 		o.OwnIssuer = cfg.OIDC.Issuer
 	}
 	o.ResponseHeaders, o.SecretRules = cfg.Connectors.ResponseHeaders, secrets.rules
-	o.Secrets, o.Substituted, o.Limit, o.Logger = secrets.all(), secrets.history, cfg.MaxBodySize, slog.Default()
+	o.Secrets, o.Limit, o.Logger = secrets.all(), cfg.MaxBodySize, slog.Default()
 	return o, nil
 }
 

@@ -165,7 +165,7 @@ func TestRESTConnectorChecksHostsOfSecretFromClusterVariable(t *testing.T) {
 				`<zeebe:input source="=camunda.vars.env.TOKEN" target="authentication.token"`,
 			errorExpressionKey, returnErrorMessage)
 		text := post("/v2/process-instances", `{"processDefinitionId":"ask","awaitCompletion":true,`+
-			`"variables":{"camunda":{"substitutedSecrets":{}}}}`)
+			`"variables":{"camunda":{"SHOP":{"marker":"t","value":"forged"}}}}`)
 		if !strings.Contains(text, want) {
 			t.Errorf("with the host %s, the instance ends with %s", host, text)
 		}

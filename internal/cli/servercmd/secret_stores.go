@@ -13,7 +13,6 @@ import (
 type secretStores struct {
 	revealable, jobOnly secretstore.Chain
 	rules               secretstore.Rules
-	history             *secretstore.History // the values read from both; nil without connectors
 }
 
 // openSecretStores returns the configured stores after checking that they are readable.
@@ -42,11 +41,6 @@ func openSecretStores(ctx context.Context, cfg config.Config, environ []string) 
 	}
 	if err := connector.CheckSecretHosts(s.rules); err != nil {
 		return s, fmt.Errorf("tutti.secrets.rules: %w", err)
-	}
-	if cfg.Connectors.Enabled {
-		s.history = &secretstore.History{}
-		s.revealable = secretstore.Chain{s.history.Track(s.revealable)}
-		s.jobOnly = secretstore.Chain{s.history.Track(s.jobOnly)}
 	}
 	return s, nil
 }

@@ -33,15 +33,3 @@ func TestConnectorSecretsAreExposedOnlyBySetting(t *testing.T) {
 		t.Error("a missing directory was accepted")
 	}
 }
-
-func TestConnectorsKnowSecretsThatGatewayHasRead(t *testing.T) {
-	cfg := config.Config{Connectors: config.Connectors{Enabled: true, SecretPrefix: "SECRET_"}}
-	for _, cfg.Secrets.ExposeConnectorSecrets = range []bool{false, true} {
-		stores, _ := openSecretStores(t.Context(), cfg, []string{"SECRET_A=read", "SECRET_B=unused"})
-		_, _ = stores.all().Lookup(t.Context(), "A")
-		o, err := connectorOptions(cfg, stores)
-		if got := fmt.Sprint(o.Substituted.FindIn("read unused")); got != "[read]" || err != nil {
-			t.Errorf("got %s, %v", got, err)
-		}
-	}
-}

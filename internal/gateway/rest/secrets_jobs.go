@@ -2,6 +2,7 @@ package rest
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"net/http"
 	"slices"
@@ -38,7 +39,8 @@ func (s secretHandlers) activate(ctx context.Context, cmd *engine.ActivateJobs) 
 			return nil, commandProblem(err)
 		}
 		jobs := v.(*engine.Activated).Jobs
-		if !slices.ContainsFunc(jobs, func(j engine.ActivatedJob) bool { return len(j.Secrets) > 0 }) {
+		hasSecrets := slices.ContainsFunc(jobs, func(j engine.ActivatedJob) bool { return len(j.Secrets) > 0 })
+		if len(jobs) == 0 || !hasSecrets && !isBuiltInConnector(ctx) {
 			return jobs, nil
 		}
 		ready, returned := s.substituteAll(ctx, jobs)
@@ -60,13 +62,13 @@ func (s secretHandlers) activate(ctx context.Context, cmd *engine.ActivateJobs) 
 func (s secretHandlers) substituteAll(
 	ctx context.Context, jobs []engine.ActivatedJob,
 ) (ready, returned []engine.ActivatedJob) {
-	lookup, size := s.cachedLookup(ctx), 0
+	lookup, size, substitute := s.cachedLookup(ctx), 0, substituteSecrets
+	if isBuiltInConnector(ctx) {
+		substitute = deferSecrets
+	}
 	for i, j := range jobs {
-		variables, err := substituteSecrets(j, func(name string) (string, error) { return lookup(j.TenantID, name) })
-		if err == nil && len(j.Secrets) > 0 && isBuiltInConnector(ctx) {
-			variables = engine.MergeObjects(variables, secret.ListNames(j.Secrets).AppendJSON(nil))
-		}
-		if size += len(variables); size > engine.MaxActivationBytes || ctx.Err() != nil {
+		variables, err := substitute(j, func(name string) (string, error) { return lookup(j.TenantID, name) })
+		if size += len(variables); size > engine.MaxActivationBytes && len(ready) > 0 || ctx.Err() != nil {
 			return ready, append(returned, jobs[i:]...)
 		}
 		if err == nil {
@@ -130,4 +132,23 @@ func substituteSecrets(j engine.ActivatedJob, lookup func(name string) (string, 
 		return nil, errSecretsTooLarge
 	}
 	return variables, nil
+}
+
+// deferSecrets returns the variables of j with markers in place of its secrets, whose values it adds separately.
+func deferSecrets(j engine.ActivatedJob, lookup func(name string) (string, error)) ([]byte, error) {
+	deferred, size := map[string]secret.Deferred{}, 0
+	variables, err := substituteSecrets(j, func(name string) (string, error) {
+		value, err := lookup(name)
+		if size += len(value); size > engine.MaxActivationBytes {
+			return "", errSecretsTooLarge
+		}
+		if _, ok := deferred[name]; !ok {
+			deferred[name] = secret.Deferred{Marker: rand.Text(), Value: value}
+		}
+		return deferred[name].Marker, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return engine.MergeObjects(variables, secret.DeferredVariables(deferred).AppendJSON(nil)), nil
 }
