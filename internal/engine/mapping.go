@@ -88,10 +88,16 @@ func takesEventVariables(el *bpmn.Element) bool {
 // applyOutputs merges the result of n (from its job, user task, message or called process) into the process instance.
 // With output mappings the result stays local and only the mapped variables are propagated.
 func (vs *Variables) applyOutputs(n *Node) *Failure {
+	hasMappings := len(n.Element.Outputs) > 0 && !kindOf(n.Element).ignoresMappings
+	if hasMappings {
+		if f := vs.checkRootBytesForOutputs(n); f != nil {
+			return f
+		}
+	}
 	result := n.Instance.Payload
 	n.Instance.Payload = nil
 	switch {
-	case len(n.Element.Outputs) > 0 && !kindOf(n.Element).ignoresMappings:
+	case hasMappings:
 		lastKey := vs.tx.LastKey()
 		vs.SetLocals(n, result)
 		f := vs.mapOutputs(n)

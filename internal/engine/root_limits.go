@@ -42,14 +42,27 @@ func (vs *Variables) checkRootBytes(n *Node) *Failure {
 	if len(el.Inputs) == 0 && len(el.Outputs) == 0 && el.Script == nil && el.Decision == nil && el.Called == nil {
 		return nil
 	}
-	root, limit := vs.tx.Instances.Process(n.Instance.Root), vs.tx.engine.tuning.MaxRootBytes
+	return vs.requireRootBytesBelow(n, vs.tx.engine.tuning.MaxRootBytes, "start")
+}
+
+// checkRootBytesForOutputs bounds the output mappings of elements that started below the limit. They may double the
+// size, so that their scopes can usually end.
+func (vs *Variables) checkRootBytesForOutputs(n *Node) *Failure {
+	if n.Instance.Scope == n.Instance.Root { // the root's own variables are not counted
+		return nil
+	}
+	return vs.requireRootBytesBelow(n, 2*vs.tx.engine.tuning.MaxRootBytes, "apply its output mappings")
+}
+
+func (vs *Variables) requireRootBytesBelow(n *Node, limit int64, action string) *Failure {
+	root := vs.tx.Instances.Process(n.Instance.Root)
 	if root.VariableBytes < limit {
 		return nil
 	}
 	return &Failure{Type: messageSizeExceeded, Message: fmt.Sprintf(
-		"Element '%s' cannot start: the local variables and called instances of root process instance %d have reached "+
+		"Element '%s' cannot %s: the local variables and called instances of root process instance %d have reached "+
 			"the limit of %d MB. Map only the variables that are needed, or resolve the incident when some scopes have ended.",
-		el.ID, root.Key, limit>>20)}
+		n.Element.ID, action, root.Key, limit>>20)}
 }
 
 // sizeOfVariable returns the bytes that a variable counts towards maxRootBytes. v may be nil.

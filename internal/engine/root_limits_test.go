@@ -61,6 +61,20 @@ func TestRootLimitsRaiseIncidents(t *testing.T) {
 	}
 }
 
+func TestOutputMappingsCannotExceedTwiceTheRootLimit(t *testing.T) {
+	tc, key, incidents := runWithLowLimits(t, `process p
+start s -> sub u each="=for i in 1..50 return i" in.x="=0" {
+start us -> catch t timer=PT1M out.x="=big" -> service a type=a
+}`)
+	if err := tc.advance(60_000); err != nil || len(incidents) > 0 {
+		t.Fatal(err, incidents)
+	}
+	// An iteration holds about 1,000 bytes after its timer.
+	if size := tc.partition(1).state().Process(key).VariableBytes; size < 20_000 || size > 23_000 {
+		t.Errorf("the variables have %d bytes, want about twice the limit of 10,000", size)
+	}
+}
+
 func TestEndedInstancesDoNotCountTowardsRootLimits(t *testing.T) {
 	tc, _, incidents := runWithLowLimits(t, "process tiny\nstart s -> end e",
 		"process p\n"+`start s -> call c process=tiny each="=for i in 1..50 return i" sequential -> end e`)

@@ -41,15 +41,15 @@ func newGuessTable() guessTable {
 	return guessTable{seed: maphash.MakeSeed(), byAddress: map[netip.Prefix]*addressGuesses{}}
 }
 
-// lookup returns the guesses of a source, which may be nil, and whether it has to wait before it tries another one.
-func (t *guessTable) lookup(source loginSource, now time.Time) (tried guesses, isLocked bool) {
+// lookup returns the guesses of a source, which may be nil, and whether its address can add no further username.
+func (t *guessTable) lookup(source loginSource, now time.Time) (tried guesses, isAddressFull bool) {
 	t.expire(source.address, now)
 	from := t.byAddress[source.address]
 	if from == nil {
 		return nil, false
 	}
 	tried = from.byUsername[maphash.String(t.seed, source.username)]
-	return tried, len(tried) >= maxFailures || tried == nil && len(from.byUsername) >= maxUsernamesPerAddress
+	return tried, tried == nil && len(from.byUsername) >= maxUsernamesPerAddress
 }
 
 // add records a guess of a source that is not locked, and returns the number of its guesses.

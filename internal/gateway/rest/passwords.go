@@ -41,6 +41,7 @@ type passwordVerifier struct {
 	mu              sync.Mutex
 	verified        map[passwordDigest]bool // cache of correct passwords
 	exempt          map[loginAttempt]bool   // successful logins with a strong password
+	loggedIn        map[loginSource]bool    // sources of successful logins
 	guesses         guessTable
 	checks          map[loginAttempt]chan struct{} // checks in progress; closed when finished
 	checksByAddress map[netip.Prefix]int           // number of checks in progress
@@ -65,6 +66,7 @@ func newPasswordVerifier(directory func() *identity.Directory, logger *slog.Logg
 		compare:         identity.VerifyPassword,
 		verified:        map[passwordDigest]bool{},
 		exempt:          map[loginAttempt]bool{},
+		loggedIn:        map[loginSource]bool{},
 		guesses:         newGuessTable(),
 		checks:          map[loginAttempt]chan struct{}{},
 		checksByAddress: map[netip.Prefix]int{},
@@ -153,7 +155,9 @@ func (l *passwordVerifier) begin(a loginAttempt) (attemptState, <-chan struct{})
 		return attemptCorrect, nil
 	}
 	now := l.now()
-	tried, isLocked := l.guesses.lookup(a.loginSource, now)
+	tried, isAddressFull := l.guesses.lookup(a.loginSource, now)
+	// Invented usernames must not lock out the users who share the address.
+	isLocked := len(tried) >= maxFailures || isAddressFull && !l.loggedIn[a.loginSource]
 	isWrong, isCounted := tried[a.password]
 	switch {
 	case isWrong:
@@ -162,6 +166,7 @@ func (l *passwordVerifier) begin(a loginAttempt) (attemptState, <-chan struct{})
 		return attemptLocked, nil
 	case l.verified[a.password]:
 		l.guesses.remove(a.loginSource, a.password)
+		addToCache(l.loggedIn, a.loginSource)
 		if a.isStrong {
 			addToCache(l.exempt, a)
 		}

@@ -195,6 +195,20 @@ func TestUncheckedGuessesCount(t *testing.T) {
 	}
 }
 
+func TestInventedUsernamesDoNotLockOutKnownUsers(t *testing.T) {
+	g := newLoginTester(t, openProtected(t))
+	g.try("ada", "secret")
+	for i := range 2 * maxUsernamesPerAddress {
+		g.begin(loginAttempt{loginSource: loginSource{fmt.Sprint(i), fairshare.AddressKey(g.address, nil)}})
+	}
+	if got := g.try("ada", "secret"); got != "ada" {
+		t.Errorf("a user who has logged in from the address gets %s", got)
+	}
+	if got := g.try("another", "secret"); !strings.Contains(got, "too many attempts") {
+		t.Errorf("another username gets %s", got)
+	}
+}
+
 func TestOtherUsernamesDoNotEndALockout(t *testing.T) {
 	g := newLoginTester(t, openProtected(t))
 	g.try("ada", "secret")
