@@ -34,9 +34,13 @@ func createTempDir() (*tempDir, error) {
 		if err != nil {
 			return nil, fmt.Errorf("cannot create a temporary directory for the read model: %w", err)
 		}
-		lock, err := vfs.Default.Lock(filepath.Join(dir, lockFileName))
+		owner := filepath.Join(dir, lockFileName)
+		lock, err := vfs.Default.Lock(owner)
 		if err == nil {
-			return &tempDir{dir, lock}, nil
+			if _, err = os.Stat(owner); err == nil { // Lock also succeeds if the file was deleted after it was opened
+				return &tempDir{dir, lock}, nil
+			}
+			errs = append(errs, lock.Close())
 		}
 		errs = append(errs, err, os.RemoveAll(dir))
 	}
