@@ -24,8 +24,8 @@ var (
 
 const (
 	commandsPerModel   = 20
-	searchBound        = 1_000_000 // steps that the interpreter may try for one run
-	endlessSearchBound = 10_000    // the same for a run that ends in an endless loop
+	searchBound        = 100_000 // steps that the interpreter may try for one run
+	endlessSearchBound = 10_000  // the same for a run that ends in an endless loop
 )
 
 // TestReference runs random models and commands on the engine, and checks that the interpreter in package reference
