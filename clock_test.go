@@ -55,9 +55,11 @@ func TestDatabaseClockChangeAcrossTheEndOfASession(t *testing.T) {
 	}
 }
 
-// endSession ends the sessions of all nodes, as a purge does, and waits until node has noticed.
+// endSession ends the sessions of all nodes and removes the nodes, as a purge does, and waits until node has noticed.
+// A node that stayed registered would keep its leases, and delay the next session until they expire.
 func endSession(t *testing.T, url string, node *cluster.Cluster) {
-	pgtest.Connect(t, url).Exec("UPDATE tutti.cluster SET generation = generation + 1")
+	pgtest.Connect(t, url).Exec(`WITH removed AS (DELETE FROM tutti.node)
+		UPDATE tutti.cluster SET generation = generation + 1`)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	for !node.HasSessionEnded() {
