@@ -101,7 +101,7 @@ test('an uploaded SVG image never becomes a page of the console', async () => {
   const svg = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><script href="x.js"/></svg>'
   const honest = await upload('honest.svg', 'image/svg+xml', svg)
   const disguised = await upload('disguised.png', 'image/svg+xml', svg)
-  disguised.metadata.contentType = 'image/png' // whoever sets the variable chooses this type
+  disguised.metadata.contentType = 'image/png' // this type is part of the variable, so a user can forge it
   await openForm({ type: 'documentPreview', dataSource: '=files' }, { files: [honest, disguised] })
   const address = await s.page.locator('.task-form img[alt="disguised.png"]').getAttribute('src')
   await s.page.locator('.fjs-document-preview-title', { hasText: 'honest.svg' }).waitFor()
