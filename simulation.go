@@ -24,7 +24,7 @@ func (r simulation) Size() int64 { return r.node().Store().BytesFed() }
 // operators.
 func (o Options) openSimulation() (console.SimulationCluster, error) {
 	c, err := Open(Options{
-		Logger: slog.New(slog.DiscardHandler), Version: o.Version,
+		Logger: slog.New(slog.DiscardHandler), Version: o.Version, Hosts: o.Hosts,
 		RequestTimeout: o.RequestTimeout, ExpressionTimeout: o.ExpressionTimeout, BodyLimit: o.BodyLimit,
 		DeploymentLimit: o.DeploymentLimit, DocumentsLimit: console.MaxSimulationSize,
 	})

@@ -13,6 +13,7 @@ type OIDC struct {
 	JWKSetURL, AuthorizationURL, TokenURL string // optional; discovered by default
 	EndSessionURL, UserInfoURL            string // optional; discovered by default
 	SkipLogout, SkipUserInfo              bool
+	AcceptIDTokens                        bool
 	ClientID, ClientSecret                string
 	RedirectURL                           string
 	Scope, Audiences                      []string
@@ -97,6 +98,11 @@ var securitySettings = []setting{
 		func(o *OIDC) *string { return &o.RedirectURL }),
 	oidcListSetting("audiences", "audiences", "accepted token audiences; defaults to the client ID",
 		func(o *OIDC) *[]string { return &o.Audiences }),
+	{
+		name: "oidc.accept-id-tokens", defaultValue: "false",
+		usage: "accept ID tokens as bearer tokens, for providers such as Dex whose access tokens look the same",
+		set:   boolSetter(func(c *Config) *bool { return &c.OIDC.AcceptIDTokens }),
+	},
 	oidcListSetting("scope", "scope", "scopes requested at login; defaults to openid, profile",
 		func(o *OIDC) *[]string { return &o.Scope }),
 	oidcSetting("username-claim", "username-claim", "name or JSONPath of the username claim; defaults to sub",

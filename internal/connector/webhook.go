@@ -39,7 +39,9 @@ func webhooksOf(
 		h.unsupported = el.CheckWebhook()
 		h.needsCorrelationKey = el.Message != nil && !el.Message.CorrelationKey.IsZero()
 		if address := h.properties["inbound.auth.jwt.jwkUrl"]; h.properties["inbound.auth.type"] == authJWT {
-			if h.tokens, err = oidc.New(oidc.Config{KeysURL: address, AnyIssuer: true, HTTP: keys}); err != nil {
+			// Services such as Google Cloud Pub/Sub authenticate their webhooks with ID tokens.
+			h.tokens, err = oidc.New(oidc.Config{KeysURL: address, AnyIssuer: true, AcceptIDTokens: true, HTTP: keys})
+			if err != nil {
 				return nil, fmt.Errorf("the webhook %s of process %s: %w", h.element, definition.ProcessDefinitionID, err)
 			}
 		}

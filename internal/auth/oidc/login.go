@@ -19,6 +19,9 @@ import (
 	"golang.org/x/oauth2"
 )
 
+// maxClaimsBytes limits the claims of a login as JSON. Every node keeps them in memory for each session.
+const maxClaimsBytes = 64 << 10
+
 // Attempt holds the secrets of a login in progress. Store it in a cookie, so that only the same browser can finish the
 // login.
 type Attempt struct {
@@ -100,6 +103,10 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (cla
 			ErrUnreachable, err)
 	}
 	addMissingClaims(claims, info)
+	if encoded, _ := json.Marshal(claims); len(encoded) > maxClaimsBytes {
+		return nil, "", fmt.Errorf("the user's claims have %d bytes, expected at most %d: configure the identity provider "+
+			"to send fewer, or set tutti.oidc.user-info-enabled to false", len(encoded), maxClaimsBytes)
+	}
 	return claims, idToken, nil
 }
 
@@ -180,7 +187,7 @@ func (p *Provider) LogoutURL(ctx context.Context, idToken, returnURL string) (st
 	query := address.Query()
 	query.Set("client_id", p.config.ClientID)
 	query.Set("post_logout_redirect_uri", returnURL)
-	if idToken != "" {
+	if idToken != "" && !p.config.AcceptIDTokens { // a credential must not appear in a URL
 		query.Set("id_token_hint", idToken)
 	}
 	address.RawQuery = query.Encode()

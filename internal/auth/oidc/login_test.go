@@ -1,6 +1,7 @@
 package oidc
 
 import (
+	"fmt"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -195,6 +196,22 @@ func TestSignedUserInfo(t *testing.T) {
 			Finish(t.Context(), Attempt{State: "s", Nonce: "n"}, url.Values{"state": {"s"}, "code": {"c"}})
 		if isValid := name == "valid"; (err == nil) != isValid || (claims["role"] == "ops") != isValid {
 			t.Errorf("%s: got %v, %v", name, claims, err)
+		}
+	}
+}
+
+func TestClaimsOfALoginAreLimited(t *testing.T) {
+	i := newIssuer(t)
+	i.idToken = i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": "tutti", "nonce": "n"}))
+	for size, isAccepted := range map[int]bool{60_000: true, 70_000: false} {
+		userInfo := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			fmt.Fprintf(w, `{"sub":"ada","profile":%q}`, strings.Repeat("x", size))
+		}))
+		t.Cleanup(userInfo.Close)
+		_, _, err := i.provider(Config{ClientID: "tutti", UserInfoURL: userInfo.URL}).
+			Finish(t.Context(), Attempt{State: "s", Nonce: "n"}, url.Values{"state": {"s"}, "code": {"c"}})
+		if (err == nil) != isAccepted {
+			t.Errorf("a claim of %d bytes: got %v", size, err)
 		}
 	}
 }

@@ -37,6 +37,8 @@ type Config struct {
 	// Audiences lists the accepted audiences of access tokens. It defaults to ClientID; without either, any
 	// audience is accepted.
 	Audiences []string
+	// AcceptIDTokens makes Verify accept ID tokens, for providers whose access tokens look the same.
+	AcceptIDTokens bool
 	// UsernameClaim (default: sub) holds a user's name, and ClientClaim (optional) a client's id. A token with both
 	// identifies a client, unless PreferUser is set.
 	UsernameClaim, ClientClaim string

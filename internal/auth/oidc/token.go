@@ -39,20 +39,43 @@ func (p *Provider) Verify(ctx context.Context, token string) (Claims, error) {
 	}) {
 		return nil, fmt.Errorf("the audience is %v, expected one of %v", stringList(claims["aud"]), p.config.Audiences)
 	}
+	if p.config.AcceptIDTokens {
+		return claims, nil
+	}
+	if err := rejectIDToken(token, claims); err != nil {
+		return nil, err
+	}
 	return claims, nil
 }
 
-// IsIDToken reports whether claims are those of an ID token, which proves a login to a client and grants no access to
-// an API. Keycloak and Cognito name the kind of a token; otherwise the claims that OpenID Connect Core defines only for
-// ID tokens decide.
-func IsIDToken(claims Claims) bool {
+// rejectIDToken returns an error if a verified token is an ID token, which proves a login to a client and grants no
+// access to an API. Keycloak, Cognito and providers that follow RFC 9068 name the kind of a token; otherwise the claims
+// that OpenID Connect Core defines only for ID tokens decide.
+func rejectIDToken(token string, claims Claims) error {
+	const found = "expected an access token, found an ID token"
 	switch {
 	case claims["typ"] == "ID" || claims["token_use"] == "id":
-		return true
+		return errors.New(found + ": send the access_token of the identity provider's response")
 	case claims["typ"] == "Bearer" || claims["token_use"] == "access": // some Keycloak versions copy the nonce
+		return nil
+	}
+	for _, name := range []string{"nonce", "at_hash", "c_hash"} {
+		if claims[name] != nil && !hasAccessTokenHeader(token) {
+			return fmt.Errorf("%s with the claim %s: send the access_token of the identity provider's response; if that "+
+				"has the claim too, as with Dex, set tutti.oidc.accept-id-tokens on the server", found, name)
+		}
+	}
+	return nil
+}
+
+// hasAccessTokenHeader reports whether a token's typ header is that of RFC 9068.
+func hasAccessTokenHeader(token string) bool {
+	signed, err := jose.ParseSignedCompact(token, algorithms)
+	if err != nil {
 		return false
 	}
-	return claims["nonce"] != nil || claims["at_hash"] != nil || claims["c_hash"] != nil
+	kind, _ := signed.Signatures[0].Protected.ExtraHeaders[jose.HeaderType].(string)
+	return strings.HasSuffix(strings.ToLower(kind), "at+jwt")
 }
 
 // verifyJWT checks a token's format, signature, issuer and validity period.

@@ -147,3 +147,24 @@ func TestAudienceDefaultsToClientID(t *testing.T) {
 		}
 	}
 }
+
+// Dex issues access tokens with the claims of an ID token.
+func TestAccessTokensThatResembleIDTokens(t *testing.T) {
+	i := newIssuer(t)
+	claims := i.with(map[string]any{"at_hash": "h", "nonce": "n"})
+	token, strict := i.token(first, jose.RS256, nil, claims), i.provider(Config{ClientID: "tutti"})
+	if _, err := strict.Verify(t.Context(), token); err == nil || !strings.Contains(err.Error(), "accept-id-tokens") {
+		t.Errorf("by default: got %v, want an error that names the setting", err)
+	}
+	marked := i.token(first, jose.RS256, map[jose.HeaderKey]any{"typ": "at+jwt"}, claims)
+	if _, err := strict.Verify(t.Context(), marked); err != nil {
+		t.Errorf("with the header of RFC 9068: %v", err)
+	}
+	lenient := i.provider(Config{ClientID: "tutti", AcceptIDTokens: true, LogoutURL: i.url + "/logout"})
+	if _, err := lenient.Verify(t.Context(), token); err != nil {
+		t.Errorf("with AcceptIDTokens: %v", err)
+	}
+	if address, err := lenient.LogoutURL(t.Context(), token, "/"); err != nil || strings.Contains(address, token) {
+		t.Errorf("the logout URL must not contain a credential: %s, %v", address, err)
+	}
+}

@@ -65,6 +65,7 @@ func New(o Options) (*Console, error) {
 		closed:  make(chan struct{}),
 	}
 	c.simulations.open = map[string]*simulation{}
+	c.simulations.slots = fairshare.NewSlots[string](maxSimulations)
 	c.series.read = o.Reader.Slots
 	c.mux.HandleFunc("GET /console/info", c.serveInfo)
 	c.mux.HandleFunc("GET /console/clock", func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, o.Now()) })

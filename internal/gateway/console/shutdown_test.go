@@ -9,6 +9,7 @@ import (
 
 func TestNoSimulationOpensDuringShutdown(t *testing.T) {
 	c, err := New(Options{
+		Caller:         func(*http.Request) string { return "" },
 		OpenSimulation: func() (SimulationCluster, error) { return nil, errors.New("a simulation was opened") },
 	})
 	if err != nil {

@@ -13,11 +13,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/fairshare"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 const (
-	// maxSimulations limits concurrent simulations.
+	// maxSimulations limits concurrent simulations. Callers share them.
 	maxSimulations = 4
 	// simulationTTL is how long an unused simulation stays open.
 	simulationTTL = 10 * time.Minute
@@ -43,6 +44,7 @@ type SimulationCluster interface {
 
 type simulation struct {
 	cluster  SimulationCluster
+	caller   string // holds the slot
 	expiry   *time.Timer
 	received atomic.Int64  // bytes of requests
 	full     atomic.Bool   // closed for exceeding MaxSimulationSize
@@ -87,13 +89,14 @@ func (c countingBody) Read(p []byte) (int, error) {
 
 // simulations holds the open simulations by their random IDs.
 type simulations struct {
-	mu   sync.Mutex
-	open map[string]*simulation
+	mu    sync.Mutex
+	open  map[string]*simulation
+	slots *fairshare.Slots[string] // one for each open simulation, by caller
 }
 
 // createSimulation opens a simulation and responds with its ID.
 func (c *Console) createSimulation(w http.ResponseWriter, request *http.Request) {
-	s := &c.simulations
+	s, caller := &c.simulations, c.options.Caller(request)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	select {
@@ -102,26 +105,28 @@ func (c *Console) createSimulation(w http.ResponseWriter, request *http.Request)
 		return
 	default:
 	}
-	if len(s.open) >= maxSimulations {
-		s.dropFull()
-	}
-	if len(s.open) >= maxSimulations {
-		http.Error(w, fmt.Sprintf("%d simulations are open, which is the limit: end one, or wait until one expires",
-			maxSimulations), http.StatusServiceUnavailable)
-		return
+	for !s.slots.Acquire(caller) {
+		if !s.dropFull() {
+			http.Error(w, fmt.Sprintf("too many simulations are open (all users share %d): end one, or wait until one expires",
+				maxSimulations), http.StatusServiceUnavailable)
+			return
+		}
 	}
 	simulated, err := c.options.OpenSimulation()
 	if err != nil {
+		s.slots.Release(caller)
 		http.Error(w, "the simulation cluster could not be opened: "+err.Error(), http.StatusInternalServerError)
 		return
 	}
 	if request.Context().Err() != nil { // the page was closed meanwhile and cannot end the simulation
+		s.slots.Release(caller)
 		_ = simulated.Close(context.WithoutCancel(request.Context()))
 		return
 	}
 	id := rand.Text()
 	r := &simulation{
 		cluster: simulated,
+		caller:  caller,
 		expiry:  time.AfterFunc(firstUseTimeout, func() { _ = s.end(id) }),
 		ended:   make(chan struct{}),
 	}
@@ -130,28 +135,37 @@ func (c *Console) createSimulation(w http.ResponseWriter, request *http.Request)
 	writeJSON(w, map[string]string{"id": id})
 }
 
-// dropFull removes one simulation that was closed for its size. The caller holds s.mu.
-func (s *simulations) dropFull() {
+// dropFull removes one simulation that was closed for its size, and reports whether there was one. The caller holds
+// s.mu.
+func (s *simulations) dropFull() bool {
 	for id, r := range s.open {
 		if r.full.Load() {
-			delete(s.open, id)
-			r.expiry.Stop()
-			close(r.ended)
-			return
+			s.remove(id)
+			return true
 		}
 	}
+	return false
+}
+
+// remove unregisters a simulation and frees its slot. It returns nil if there is none. The caller holds s.mu.
+func (s *simulations) remove(id string) *simulation {
+	r := s.open[id]
+	if r != nil {
+		delete(s.open, id)
+		s.slots.Release(r.caller)
+		r.expiry.Stop()
+		close(r.ended)
+	}
+	return r
 }
 
 func (s *simulations) end(id string) error {
 	s.mu.Lock()
-	r := s.open[id]
-	delete(s.open, id)
+	r := s.remove(id)
 	s.mu.Unlock()
 	if r == nil {
 		return nil
 	}
-	r.expiry.Stop()
-	close(r.ended)
 	return r.close()
 }
 

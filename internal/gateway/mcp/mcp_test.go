@@ -288,3 +288,20 @@ func TestBatchesAndLargeBodiesAreRejected(t *testing.T) {
 		}
 	}
 }
+
+// A client can provoke the 503 of a password check by sending many guesses at once.
+func TestUncheckedCredentialsAreRejected(t *testing.T) {
+	busy := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Retry-After", "1")
+		w.WriteHeader(http.StatusServiceUnavailable)
+	})
+	for _, handler := range []http.Handler{gateway.NewHandler(busy, "test"), gateway.NewProcessesHandler(busy, "test")} {
+		r := httptest.NewRequest("POST", "/", strings.NewReader(`{"jsonrpc":"2.0","id":1,"method":"ping"}`))
+		r.Header.Set("Content-Type", "application/json")
+		r.Header.Set("Accept", "application/json, text/event-stream")
+		w := httptest.NewRecorder()
+		if handler.ServeHTTP(w, r); w.Code != http.StatusServiceUnavailable || w.Header().Get("Retry-After") == "" {
+			t.Errorf("got %d %s", w.Code, w.Body)
+		}
+	}
+}

@@ -124,3 +124,43 @@ func TestProcessToolsRequirePermissions(t *testing.T) {
 	bo.must(name, nil)
 	admin.only("/audit-logs", `{"actorId":"bo","result":"SUCCESS","inboundChannelToolName":"refund"}`)
 }
+
+func TestProcessToolsOfTenantsAreSeparate(t *testing.T) {
+	admin := open(t, tutti.Options{Protected: true, Tenants: true}, "ada").processes("ada")
+	put := func(path string) {
+		t.Helper()
+		r, w := httptest.NewRequest("PUT", "http://localhost/v2"+path, nil), httptest.NewRecorder()
+		r.SetBasicAuth("ada", "secret")
+		if admin.cluster.Handler().ServeHTTP(w, r); w.Code != http.StatusNoContent {
+			t.Fatalf("%s: %d %s", path, w.Code, w.Body)
+		}
+	}
+	model, err := os.ReadFile("../rest/testdata/files/tool.bpmn")
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := map[string]string{}
+	for _, tenant := range []string{"north", "south"} {
+		admin.rest("/tenants", "application/json", `{"tenantId":"`+tenant+`","name":"n"}`)
+		put("/tenants/" + tenant + "/users/ada")
+		admin.rest("/deployments", "multipart/form-data; boundary=b",
+			"--b\r\nContent-Disposition: form-data; name=tenantId\r\n\r\n"+tenant+"\r\n"+
+				"--b\r\nContent-Disposition: form-data; name=resources; filename=tool.bpmn\r\n\r\n"+string(model)+"\r\n--b--\r\n")
+		subscription := admin.only("/message-subscriptions", `{"toolName":"refund","tenantId":"`+tenant+`"}`)
+		names[tenant] = fmt.Sprint("refund_", subscription["messageSubscriptionKey"])
+	}
+	admin.rest("/users", "application/json", `{"username":"bo","password":"secret"}`)
+	put("/roles/admin/users/bo")
+	put("/tenants/north/users/bo")
+	bo := admin.processes("bo")
+	if name := bo.lastTool(4).Name; name != names["north"] {
+		t.Errorf("got the tool %s, want %s", name, names["north"])
+	}
+	bo.mustFail(names["south"], nil, "not available")
+	if instance := bo.must("getProcessInstance", bo.must(names["north"], nil)); instance["tenantId"] != "north" {
+		t.Errorf("got the instance %v", instance)
+	}
+	if text, failed := bo.call("getProcessInstance", admin.must(names["south"], nil)); !failed {
+		t.Errorf("read an instance of another tenant: %s", text)
+	}
+}

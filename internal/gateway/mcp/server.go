@@ -62,7 +62,12 @@ func newHTTPHandler(api http.Handler, server *mcp.Server) http.Handler {
 		&mcp.StreamableHTTPOptions{Stateless: true, JSONResponse: true, DisableLocalhostProtection: true}))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r.Header.Set(remoteAddressHeader, r.RemoteAddr)
-		if rejection := (&call{r.Context(), api, r.Header}).authenticate(); rejection != nil {
+		rejection, err := (&call{r.Context(), api, r.Header}).authenticate()
+		if err != nil {
+			writeRPCError(w, http.StatusInternalServerError, "the credentials could not be checked: "+err.Error())
+			return
+		}
+		if rejection != nil {
 			for name, values := range rejection.Header() {
 				w.Header()[name] = values
 			}
@@ -98,12 +103,14 @@ func (c *call) send(method, path string, body []byte) (*local.Response, error) {
 	return response, response.Record(c.api, r)
 }
 
-// authenticate returns the API's 401 response if the caller is not authenticated, and nil otherwise.
-func (c *call) authenticate() *local.Response {
-	if response, err := c.send(http.MethodGet, "/topology", nil); err == nil && response.Code == http.StatusUnauthorized {
-		return response
+// authenticate returns nil if the API accepts the caller's credentials, and otherwise its response. That includes the
+// 503 for credentials that cannot be checked at the moment.
+func (c *call) authenticate() (rejection *local.Response, err error) {
+	response, err := c.send(http.MethodGet, "/topology", nil)
+	if err != nil || response.Code == http.StatusOK || response.Code == http.StatusForbidden {
+		return nil, err
 	}
-	return nil
+	return response, nil
 }
 
 // runTool executes a tool and returns its result or error as text.

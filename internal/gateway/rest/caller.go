@@ -52,8 +52,6 @@ func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claim
 		}
 	case err != nil:
 		return principal, nil, a.unauthorized("the token is invalid: " + err.Error())
-	case oidc.IsIDToken(claims):
-		return principal, nil, a.unauthorized("the token is invalid: expected an access token, found an ID token")
 	}
 	return a.principalFromClaims(claims, false)
 }
@@ -114,7 +112,11 @@ func (a *API) principalFromSession(ctx context.Context) (principal identity.Prin
 	case s == nil || isPastMaxAge(s, time.Now()):
 		return principal, nil, a.unauthorized("the session has ended: log in again")
 	case a.options.Provider != nil:
-		return a.principalFromClaims(s.Claims(), true)
+		claims := s.Claims()
+		if claims["iss"] != a.options.Provider.Config().Issuer {
+			return principal, nil, a.unauthorized("the session has ended because the identity provider changed: log in again")
+		}
+		return a.principalFromClaims(claims, true)
 	}
 	if user := a.cluster.Directory().User(s.Username); user == nil || !bytes.Equal(user.Password, s.Password) {
 		return principal, nil, a.unauthorized("the session has ended because the password was changed: log in again")

@@ -69,3 +69,31 @@ func TestProviderLoginAndLogoutBelowAPath(t *testing.T) {
 	}
 	b.runSteps([]string{"logged out", "GET", "/tutti/", "", `200 href="/tutti/console/login"`})
 }
+
+// The same username at another provider can be another person.
+func TestSessionEndsWithItsProvider(t *testing.T) {
+	s, provider, o := openWithProvider(t, oidc.Config{})
+	b, _ := s.browse(o)
+	provider.QueueUser(&mockoidc.MockUser{Subject: "ada"})
+	location := "/console/login"
+	for range 3 { // to the provider, to the callback, to the page
+		_, header, _ := b.send("GET", location, "")
+		location = header.Get("Location")
+	}
+	b.runSteps([]string{"logged in", "GET", "/v2/authentication/me", "", `200 "roles":["admin"]`})
+	o.Provider, _ = oidc.New(oidc.Config{Issuer: "https://login.example.com", ClientID: "tutti"})
+	restarted, _ := s.browse(o)
+	restarted.Jar = b.Jar
+	restarted.runSteps([]string{"another issuer", "GET", "/v2/authentication/me", "", "401 provider changed"})
+}
+
+func TestSessionCookieIsNewAndProtected(t *testing.T) {
+	b, _ := openProtected(t).browse(APIOptions{Protected: true})
+	_, header, _ := b.send("POST", "/login", "username=ada&password=secret",
+		"Cookie", sessionCookie+"=planted", "X-Forwarded-Proto", "https")
+	cookie, err := http.ParseSetCookie(header.Get("Set-Cookie"))
+	if err != nil || cookie.Value == "planted" || !cookie.HttpOnly || !cookie.Secure || cookie.Domain != "" ||
+		cookie.SameSite != http.SameSiteLaxMode {
+		t.Errorf("got the cookie %v, %v", cookie, err)
+	}
+}
