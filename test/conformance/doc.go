@@ -1,4 +1,5 @@
 // Package conformance checks the index of the API audit in testdata. docs/conformance-api.md describes the audit.
+// It also checks the tests that docs/security-tests.md lists for the threat model.
 //
 // Each line of an index file has three columns, separated by tabs:
 //   - operation ids or grpc.MethodName, separated by commas;

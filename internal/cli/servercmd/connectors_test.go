@@ -192,3 +192,22 @@ func TestInvalidConnectorSettingsFailStartup(t *testing.T) {
 		}
 	}
 }
+
+func TestRESTConnectorReachesNeitherManagementPortNorFiles(t *testing.T) {
+	s, _ := startTestServer(t, func(c *config.Config) {
+		c.Auth, c.Admin = config.On, "ada:secret"
+		c.Connectors.Enabled, c.Connectors.Allow = true, []string{"127.0.0.0/8"}
+	})
+	for address, want := range map[string]string{
+		"http://" + s.managementListener.Addr().String(): "is a management port",
+		"file://localhost/etc/passwd#":                   "begins with http:// or https://",
+	} {
+		deployGuideModel(t, s, "ask.bpmn", "ada", "secret", "http://127.0.0.1:8080", address,
+			errorExpressionKey, returnErrorMessage)
+		_, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances",
+			`{"processDefinitionId":"ask","awaitCompletion":true}`, "ada", "secret")
+		if !strings.Contains(text, want) {
+			t.Errorf("with %s, the instance ends with %s", address, text)
+		}
+	}
+}

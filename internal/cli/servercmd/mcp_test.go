@@ -56,3 +56,18 @@ func TestUncleanPathIsNotRedirected(t *testing.T) {
 		t.Errorf("%s %s is answered %d", response.Request.Method, response.Request.URL, response.StatusCode)
 	}
 }
+
+func TestMCPEndpointsRejectStrangers(t *testing.T) {
+	s, _ := startTestServer(t, func(c *config.Config) { c.Auth, c.Admin = config.On, "ada:secret" })
+	for _, path := range []string{"/mcp/cluster", "/mcp/processes"} {
+		for _, c := range []struct {
+			username, origin string
+			want             int
+		}{{"ada", s.url(), 200}, {"", s.url(), 401}, {"ada", "http://stranger.io", 403}} {
+			if got, text := doRequest(t, http.DefaultClient, "POST", s.url()+path, listTools, c.username, "secret",
+				"Accept", "application/json, text/event-stream", "Origin", c.origin); got != c.want {
+				t.Errorf("%s, %+v: got %d %.200s", path, c, got, text)
+			}
+		}
+	}
+}
