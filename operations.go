@@ -8,7 +8,7 @@ import (
 type Operation struct {
 	ID          string // "createProcessInstance"
 	Method      string // "POST"
-	Path        string // as in the contract: "/process-instances"
+	Path        string // below /v2, or else from the root: "/process-instances", "/tutti/v1/api-tokens"
 	FullPath    string // "/v2/process-instances", "/cluster/v2/status"
 	Tag         string // OpenAPI tag: "Process instance"
 	Implemented bool   // if false, the operation responds with 501

@@ -5,6 +5,9 @@
 // overrides.json is a JSON merge patch with the deliberate differences from that specification. It keeps the schema
 // names from which published client types are generated, keeps fields non-null that 8.9 clients require, and relaxes
 // id patterns that Tutti checks only when an entity is created. `make generate` merges all three into openapi.json.
+//
+// tutti.json describes Tutti's own operations, below /tutti/v1. Edit it directly. It can refer to the components of
+// openapi.json, which `make generate` copies into it.
 package api
 
 import _ "embed"
@@ -13,3 +16,8 @@ import _ "embed"
 //
 //go:embed openapi.json
 var OpenAPI []byte
+
+// Tutti is the OpenAPI document of Tutti's own operations, as JSON.
+//
+//go:embed tutti.json
+var Tutti []byte

@@ -32,22 +32,32 @@ func (noAuth) Authenticate(context.Context, *http.Request) error { return nil }
 // NoAuth sends no credentials.
 func NoAuth() Authenticator { return noAuth{} }
 
-type basicAuth struct{ header []string }
+// headerAuth sends a fixed Authorization header.
+type headerAuth struct {
+	header      []string
+	description string
+}
 
-// String redacts the password. The pointer receiver also keeps it out of printed structs that hold a basicAuth.
-func (*basicAuth) String() string { return "a name and a password" }
+// String redacts the credentials. The pointer receiver also keeps them out of printed structs that hold a headerAuth.
+func (b *headerAuth) String() string { return b.description }
 
-// GoString keeps the password out of logs.
-func (b *basicAuth) GoString() string { return b.String() }
+// GoString keeps the credentials out of logs.
+func (b *headerAuth) GoString() string { return b.String() }
 
-func (b *basicAuth) Authenticate(_ context.Context, r *http.Request) error {
+func (b *headerAuth) Authenticate(_ context.Context, r *http.Request) error {
 	r.Header["Authorization"] = b.header
 	return nil
 }
 
 // BasicAuth sends a name and a password with every request (RFC 7617).
 func BasicAuth(user, password string) Authenticator {
-	return &basicAuth{[]string{"Basic " + base64.StdEncoding.EncodeToString([]byte(user+":"+password))}}
+	encoded := base64.StdEncoding.EncodeToString([]byte(user + ":" + password))
+	return &headerAuth{[]string{"Basic " + encoded}, "a name and a password"}
+}
+
+// BearerToken sends a fixed token with every request (RFC 6750), such as an API token of Tutti.
+func BearerToken(token string) Authenticator {
+	return &headerAuth{[]string{"Bearer " + token}, "a bearer token"}
 }
 
 // authenticator selects the authentication method from the options, then CAMUNDA_AUTH_STRATEGY, then the credentials

@@ -10,7 +10,7 @@ import (
 
 // Call sends a raw request to a path below /v2, such as "/process-instances/search", and returns the JSON response, or
 // nil if it is empty. A nil body is omitted. Use Call in generic tools and for operations that this package lacks;
-// otherwise prefer the typed methods. A path that starts with /cluster/v2/ is sent as it is.
+// otherwise prefer the typed methods. A path that starts with /cluster/v2/ or /tutti/v1/ is sent as it is.
 //
 // Authentication, retries and backpressure apply as usual. An error response is returned as an
 // [*UnexpectedStatusError], which wraps a [APIError].

@@ -4688,3 +4688,172 @@ func (e *CancelClusterRebalanceError) IsUnavailable() bool { return e.Status == 
 
 // IsTimeout reports whether the status is 504: the request timed out; its outcome is unknown.
 func (e *CancelClusterRebalanceError) IsTimeout() bool { return e.Status == 504 }
+
+// CreateAPITokenError is the error of [Client.CreateAPIToken]. It has a predicate for each documented status.
+type CreateAPITokenError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *CreateAPITokenError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *CreateAPITokenError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *CreateAPITokenError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: the user does not exist.
+func (e *CreateAPITokenError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the user has a token with this name, has too many tokens, or is
+// disabled.
+func (e *CreateAPITokenError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *CreateAPITokenError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *CreateAPITokenError) IsUnavailable() bool { return e.Status == 503 }
+
+// SearchAPITokensError is the error of [Client.SearchAPITokens]. It has a predicate for each documented status.
+type SearchAPITokensError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchAPITokensError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchAPITokensError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchAPITokensError) IsInternal() bool { return e.Status == 500 }
+
+// RevokeAPITokenError is the error of [Client.RevokeAPIToken]. It has a predicate for each documented status.
+type RevokeAPITokenError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *RevokeAPITokenError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *RevokeAPITokenError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *RevokeAPITokenError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *RevokeAPITokenError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *RevokeAPITokenError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *RevokeAPITokenError) IsUnavailable() bool { return e.Status == 503 }
+
+// SearchSessionsError is the error of [Client.SearchSessions]. It has a predicate for each documented status.
+type SearchSessionsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchSessionsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchSessionsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchSessionsError) IsInternal() bool { return e.Status == 500 }
+
+// EndSessionError is the error of [Client.EndSession]. It has a predicate for each documented status.
+type EndSessionError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *EndSessionError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *EndSessionError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *EndSessionError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: no entity has this key or id.
+func (e *EndSessionError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *EndSessionError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *EndSessionError) IsUnavailable() bool { return e.Status == 503 }
+
+// EndUserSessionsError is the error of [Client.EndUserSessions]. It has a predicate for each documented status.
+type EndUserSessionsError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *EndUserSessionsError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *EndUserSessionsError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *EndUserSessionsError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: the user does not exist.
+func (e *EndUserSessionsError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *EndUserSessionsError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *EndUserSessionsError) IsUnavailable() bool { return e.Status == 503 }
+
+// SearchDisabledUsersError is the error of [Client.SearchDisabledUsers]. It has a predicate for each documented status.
+type SearchDisabledUsersError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *SearchDisabledUsersError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *SearchDisabledUsersError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *SearchDisabledUsersError) IsInternal() bool { return e.Status == 500 }
+
+// DisableUserError is the error of [Client.DisableUser]. It has a predicate for each documented status.
+type DisableUserError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *DisableUserError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *DisableUserError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *DisableUserError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: the user does not exist.
+func (e *DisableUserError) IsNotFound() bool { return e.Status == 404 }
+
+// IsConflict reports whether the status is 409: the user is the caller or the last enabled administrator.
+func (e *DisableUserError) IsConflict() bool { return e.Status == 409 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *DisableUserError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *DisableUserError) IsUnavailable() bool { return e.Status == 503 }
+
+// EnableUserError is the error of [Client.EnableUser]. It has a predicate for each documented status.
+type EnableUserError struct{ APIError }
+
+// IsInvalid reports whether the status is 400: the request is malformed or invalid.
+func (e *EnableUserError) IsInvalid() bool { return e.Status == 400 }
+
+// IsUnauthorized reports whether the status is 401: the caller is not authenticated.
+func (e *EnableUserError) IsUnauthorized() bool { return e.Status == 401 }
+
+// IsForbidden reports whether the status is 403: the caller lacks permission.
+func (e *EnableUserError) IsForbidden() bool { return e.Status == 403 }
+
+// IsNotFound reports whether the status is 404: the user does not exist.
+func (e *EnableUserError) IsNotFound() bool { return e.Status == 404 }
+
+// IsInternal reports whether the status is 500: an internal server error occurred.
+func (e *EnableUserError) IsInternal() bool { return e.Status == 500 }
+
+// IsUnavailable reports whether the status is 503: the server is overloaded or not ready; nothing was executed.
+func (e *EnableUserError) IsUnavailable() bool { return e.Status == 503 }

@@ -5201,6 +5201,183 @@ func (c *Client) GetClusterUpgradeStatus(ctx context.Context, opts ...CallOption
 	return sendFor[ClusterUpgradeStatusResponse](ctx, r)
 }
 
+var opCreateAPIToken = operation{
+	id: "createApiToken", phrase: "create api token", method: http.MethodPost, path: "/tutti/v1/api-tokens",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
+	failure:  func(f APIError) error { return &CreateAPITokenError{f} },
+}
+
+// CreateAPIToken creates a token that authenticates as a user, with that user's permissions or fewer. Only this
+// response contains the token. Users can create their own tokens; a token for another user needs UPDATE on that USER. A
+// request that uses an API token cannot create one.
+//
+//	POST /tutti/v1/api-tokens
+//
+// Documented errors have the type [*CreateAPITokenError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) CreateAPIToken(ctx context.Context, body APITokenRequest, opts ...CallOption) (*APITokenCreateResult, error) {
+	r := c.request(&opCreateAPIToken, opts)
+	body.TenantIDs = c.tenants(body.TenantIDs)
+	r.json(body)
+	return sendFor[APITokenCreateResult](ctx, r)
+}
+
+var opSearchAPITokens = operation{
+	id: "searchApiTokens", phrase: "search api tokens", method: http.MethodPost, path: "/tutti/v1/api-tokens/search",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 500},
+	failure:  func(f APIError) error { return &SearchAPITokensError{f} },
+}
+
+// SearchAPITokens finds the caller's own tokens and those of the users on which it has READ. Expired tokens are listed
+// for at least 30 days.
+//
+//	POST /tutti/v1/api-tokens/search
+//
+// Documented errors have the type [*SearchAPITokensError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal.
+func (c *Client) SearchAPITokens(ctx context.Context, body APITokenSearchQuery, opts ...CallOption) (*APITokenSearchResult, error) {
+	r := c.request(&opSearchAPITokens, opts)
+	r.json(body)
+	return sendFor[APITokenSearchResult](ctx, r)
+}
+
+var opRevokeAPIToken = operation{
+	id: "revokeApiToken", phrase: "revoke api token", method: http.MethodDelete, path: "/tutti/v1/api-tokens/{tokenId}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &RevokeAPITokenError{f} },
+}
+
+// RevokeAPIToken deletes a token. Requests that are waiting with it get no more data. A token of another user needs
+// UPDATE on that USER.
+//
+//	DELETE /tutti/v1/api-tokens/{tokenId}
+//
+// Documented errors have the type [*RevokeAPITokenError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) RevokeAPIToken(ctx context.Context, tokenID string, opts ...CallOption) error {
+	r := c.request(&opRevokeAPIToken, opts)
+	r.segment("tokenId", string(tokenID))
+	return r.send(ctx)
+}
+
+var opSearchSessions = operation{
+	id: "searchSessions", phrase: "search sessions", method: http.MethodPost, path: "/tutti/v1/sessions/search",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 500},
+	failure:  func(f APIError) error { return &SearchSessionsError{f} },
+}
+
+// SearchSessions finds the caller's own browser sessions and those of the users on which it has READ.
+//
+//	POST /tutti/v1/sessions/search
+//
+// Documented errors have the type [*SearchSessionsError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal.
+func (c *Client) SearchSessions(ctx context.Context, body SessionSearchQuery, opts ...CallOption) (*SessionSearchResult, error) {
+	r := c.request(&opSearchSessions, opts)
+	r.json(body)
+	return sendFor[SessionSearchResult](ctx, r)
+}
+
+var opEndSession = operation{
+	id: "endSession", phrase: "end session", method: http.MethodDelete, path: "/tutti/v1/sessions/{sessionId}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &EndSessionError{f} },
+}
+
+// EndSession logs a browser out. A session of another user needs UPDATE on that USER.
+//
+//	DELETE /tutti/v1/sessions/{sessionId}
+//
+// Documented errors have the type [*EndSessionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) EndSession(ctx context.Context, sessionID string, opts ...CallOption) error {
+	r := c.request(&opEndSession, opts)
+	r.segment("sessionId", string(sessionID))
+	return r.send(ctx)
+}
+
+var opEndUserSessions = operation{
+	id: "endUserSessions", phrase: "end user sessions", method: http.MethodDelete, path: "/tutti/v1/users/{username}/sessions",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &EndUserSessionsError{f} },
+}
+
+// EndUserSessions logs a user out of all browsers. It also succeeds if the user has no session. Another user's sessions
+// need UPDATE on that USER.
+//
+//	DELETE /tutti/v1/users/{username}/sessions
+//
+// Documented errors have the type [*EndUserSessionsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) EndUserSessions(ctx context.Context, username string, opts ...CallOption) error {
+	r := c.request(&opEndUserSessions, opts)
+	r.segment("username", string(username))
+	return r.send(ctx)
+}
+
+var opSearchDisabledUsers = operation{
+	id: "searchDisabledUsers", phrase: "search disabled users", method: http.MethodPost, path: "/tutti/v1/disabled-users/search",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 500},
+	failure:  func(f APIError) error { return &SearchDisabledUsersError{f} },
+}
+
+// SearchDisabledUsers finds the disabled users on which the caller has READ.
+//
+//	POST /tutti/v1/disabled-users/search
+//
+// Documented errors have the type [*SearchDisabledUsersError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal.
+func (c *Client) SearchDisabledUsers(ctx context.Context, body DisabledUserSearchQuery, opts ...CallOption) (*DisabledUserSearchResult, error) {
+	r := c.request(&opSearchDisabledUsers, opts)
+	r.json(body)
+	return sendFor[DisabledUserSearchResult](ctx, r)
+}
+
+var opDisableUser = operation{
+	id: "disableUser", phrase: "disable user", method: http.MethodPut, path: "/tutti/v1/disabled-users/{username}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 409, 500, 503},
+	failure:  func(f APIError) error { return &DisableUserError{f} },
+}
+
+// DisableUser ends the sessions of a user, and refuses the user's password and tokens until the user is enabled.
+// Memberships, authorizations and tasks stay. With OpenID Connect, any username can be disabled. It needs UPDATE on the
+// USER, and also succeeds if the user is already disabled.
+//
+//	PUT /tutti/v1/disabled-users/{username}
+//
+// Documented errors have the type [*DisableUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) DisableUser(ctx context.Context, username string, opts ...CallOption) error {
+	r := c.request(&opDisableUser, opts)
+	r.segment("username", string(username))
+	return r.send(ctx)
+}
+
+var opEnableUser = operation{
+	id: "enableUser", phrase: "enable user", method: http.MethodDelete, path: "/tutti/v1/disabled-users/{username}",
+	safe: false, free: false, eventual: false,
+	failures: []int{400, 401, 403, 404, 500, 503},
+	failure:  func(f APIError) error { return &EnableUserError{f} },
+}
+
+// EnableUser lets a disabled user log in again, and makes the user's unexpired API tokens valid again. It needs UPDATE
+// on the USER, and also succeeds if the user is not disabled.
+//
+//	DELETE /tutti/v1/disabled-users/{username}
+//
+// Documented errors have the type [*EnableUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+func (c *Client) EnableUser(ctx context.Context, username string, opts ...CallOption) error {
+	r := c.request(&opEnableUser, opts)
+	r.segment("username", string(username))
+	return r.send(ctx)
+}
+
 var _ time.Time
 
 // operations are all operations of the contract, in its order.
@@ -5449,4 +5626,13 @@ var operations = [...]*operation{
 	&opGetClusterRebalance,
 	&opCancelClusterRebalance,
 	&opGetClusterUpgradeStatus,
+	&opCreateAPIToken,
+	&opSearchAPITokens,
+	&opRevokeAPIToken,
+	&opSearchSessions,
+	&opEndSession,
+	&opEndUserSessions,
+	&opSearchDisabledUsers,
+	&opDisableUser,
+	&opEnableUser,
 }

@@ -750,3 +750,42 @@ func (c *Client) AllVariables(ctx context.Context, body VariableSearchQuery, opt
 		return found.Items, found.Page, nil
 	})
 }
+
+// AllAPITokens iterates over all pages of [Client.SearchAPITokens]. body.Page.Limit sets the page size. Iteration stops
+// after the first error.
+func (c *Client) AllAPITokens(ctx context.Context, body APITokenSearchQuery, opts ...CallOption) iter.Seq2[APITokenResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]APITokenResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchAPITokens(ctx, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
+// AllSessions iterates over all pages of [Client.SearchSessions]. body.Page.Limit sets the page size. Iteration stops
+// after the first error.
+func (c *Client) AllSessions(ctx context.Context, body SessionSearchQuery, opts ...CallOption) iter.Seq2[SessionResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]SessionResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchSessions(ctx, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}
+
+// AllDisabledUsers iterates over all pages of [Client.SearchDisabledUsers]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
+func (c *Client) AllDisabledUsers(ctx context.Context, body DisabledUserSearchQuery, opts ...CallOption) iter.Seq2[DisabledUserResult, error] {
+	return pagesOf(body.Page, func(page Page) ([]DisabledUserResult, SearchQueryPageResponse, error) {
+		body.Page = page
+		found, err := c.SearchDisabledUsers(ctx, body, opts...)
+		if err != nil {
+			return nil, SearchQueryPageResponse{}, err
+		}
+		return found.Items, found.Page, nil
+	})
+}

@@ -7,6 +7,50 @@ import (
 	"time"
 )
 
+// APITokenFilter: Selects API tokens.
+type APITokenFilter struct {
+	// The id of the token.
+	TokenID Filter[string] `json:"tokenId,omitzero"`
+	// The name of the token.
+	Name Filter[string] `json:"name,omitzero"`
+	// The owner of the token.
+	Username Filter[string] `json:"username,omitzero"`
+}
+
+// APITokenPermission: Names permissions that an API token may use.
+type APITokenPermission struct {
+	// The type of the resource.
+	ResourceType ResourceType `json:"resourceType"`
+	// The id of a resource, or * for all.
+	ResourceID string `json:"resourceId"`
+	// The permissions on the resource.
+	PermissionTypes []PermissionType `json:"permissionTypes,omitzero"`
+}
+
+// APITokenRequest: Describes a new API token.
+type APITokenRequest struct {
+	// What the token is for. It is unique among the tokens of a user.
+	Name string `json:"name"`
+	// The owner of the token; the caller by default.
+	Username string `json:"username,omitzero"`
+	// When the token stops working: in 90 days by default, and in 366 days at most.
+	ExpirationDate time.Time `json:"expirationDate,omitzero"`
+	// Restricts the token to these permissions, as far as its owner has them. Without this field, the token has all
+	// permissions of its owner.
+	Permissions []APITokenPermission `json:"permissions,omitzero"`
+	// Restricts the token to these tenants of its owner. Without this field, the token has all tenants of its owner.
+	TenantIDs []string `json:"tenantIds,omitzero"`
+}
+
+// APITokenSearchQuery is the request body of [Client.SearchAPITokens].
+type APITokenSearchQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The sort criteria, in order of precedence.
+	Sort []Sort[APITokenSortField] `json:"sort,omitzero"`
+	// The search conditions, all of which must match.
+	Filter APITokenFilter `json:"filter,omitzero"`
+}
+
 // AdHocSubProcessActivateActivitiesInstruction is the request body of [Client.ActivateAdHocSubProcessActivities].
 type AdHocSubProcessActivateActivitiesInstruction struct {
 	Elements []AdHocSubProcessActivateActivityReference `json:"elements,omitzero"`
@@ -756,6 +800,21 @@ type DeleteResourceRequest struct {
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// Whether to remove the history of the instances as well.
 	DeleteHistory bool `json:"deleteHistory,omitzero"`
+}
+
+// DisabledUserFilter: Selects disabled users.
+type DisabledUserFilter struct {
+	// The username of the user.
+	Username Filter[string] `json:"username,omitzero"`
+}
+
+// DisabledUserSearchQuery is the request body of [Client.SearchDisabledUsers].
+type DisabledUserSearchQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The sort criteria, in order of precedence.
+	Sort []Sort[DisabledUserSortField] `json:"sort,omitzero"`
+	// The search conditions, all of which must match.
+	Filter DisabledUserFilter `json:"filter,omitzero"`
 }
 
 // DocumentLinkRequest is the request body of [Client.CreateDocumentLink].
@@ -1963,6 +2022,23 @@ type SecretListRequest struct {
 type SecretResolveRequest struct {
 	// Secret references, such as camunda.secrets.API_KEY.
 	References []string `json:"references,omitzero"`
+}
+
+// SessionFilter: Selects sessions.
+type SessionFilter struct {
+	// The user who logged in.
+	Username Filter[string] `json:"username,omitzero"`
+	// The IP address from which the user logged in.
+	IPAddress Filter[string] `json:"ipAddress,omitzero"`
+}
+
+// SessionSearchQuery is the request body of [Client.SearchSessions].
+type SessionSearchQuery struct {
+	Page Page `json:"page,omitzero"`
+	// The sort criteria, in order of precedence.
+	Sort []Sort[SessionSortField] `json:"sort,omitzero"`
+	// The search conditions, all of which must match.
+	Filter SessionFilter `json:"filter,omitzero"`
 }
 
 // SetVariableRequest is the request body of [Client.CreateElementInstanceVariables].

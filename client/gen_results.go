@@ -7,6 +7,48 @@ import (
 	"time"
 )
 
+// APITokenCreateResult: Describes a new API token, with its secret.
+type APITokenCreateResult struct {
+	TokenID string `json:"tokenId"`
+	// What the token is for.
+	Name string `json:"name"`
+	// The owner of the token.
+	Username string `json:"username"`
+	// When the token was created.
+	CreationDate time.Time `json:"creationDate"`
+	// When the token stops working.
+	ExpirationDate time.Time `json:"expirationDate"`
+	// The permissions to which the token is restricted; empty if it has all permissions of its owner.
+	Permissions []APITokenPermission `json:"permissions,omitzero"`
+	// The tenants to which the token is restricted; empty if it has all tenants of its owner.
+	TenantIDs []string `json:"tenantIds,omitzero"`
+	// The secret to send as a bearer token. It cannot be read again.
+	Token string `json:"token"`
+}
+
+// APITokenResult: Describes an API token, without its secret.
+type APITokenResult struct {
+	TokenID string `json:"tokenId"`
+	// What the token is for.
+	Name string `json:"name"`
+	// The owner of the token.
+	Username string `json:"username"`
+	// When the token was created.
+	CreationDate time.Time `json:"creationDate"`
+	// When the token stops working.
+	ExpirationDate time.Time `json:"expirationDate"`
+	// The permissions to which the token is restricted; empty if it has all permissions of its owner.
+	Permissions []APITokenPermission `json:"permissions,omitzero"`
+	// The tenants to which the token is restricted; empty if it has all tenants of its owner.
+	TenantIDs []string `json:"tenantIds,omitzero"`
+}
+
+// APITokenSearchResult is the response of [Client.SearchAPITokens].
+type APITokenSearchResult struct {
+	Page  SearchQueryPageResponse `json:"page"`
+	Items []APITokenResult        `json:"items,omitzero"`
+}
+
 // ActivatedJobResult is used in [JobActivationResult.Jobs].
 type ActivatedJobResult struct {
 	Type                     string `json:"type"`
@@ -923,6 +965,19 @@ type DeploymentResult struct {
 	TenantID      string        `json:"tenantId"`
 	// The deployed resources.
 	Deployments []DeploymentMetadataResult `json:"deployments,omitzero"`
+}
+
+// DisabledUserResult: Describes a disabled user.
+type DisabledUserResult struct {
+	Username string `json:"username"`
+	// When the user was disabled.
+	DisabledDate time.Time `json:"disabledDate"`
+}
+
+// DisabledUserSearchResult is the response of [Client.SearchDisabledUsers].
+type DisabledUserSearchResult struct {
+	Page  SearchQueryPageResponse `json:"page"`
+	Items []DisabledUserResult    `json:"items,omitzero"`
 }
 
 // DocumentCreationBatchResponse is the response of [Client.CreateDocuments].
@@ -1849,6 +1904,29 @@ type SecretResolveResult struct {
 	Resolved []ResolvedSecret `json:"resolved,omitzero"`
 	// Errors of the batch operation as a whole.
 	Errors []SecretResolutionError `json:"errors,omitzero"`
+}
+
+// SessionResult: Describes a login in a browser.
+type SessionResult struct {
+	SessionID string `json:"sessionId"`
+	// The user who logged in.
+	Username string `json:"username"`
+	// When the user logged in.
+	CreationDate time.Time `json:"creationDate"`
+	// When the session ends at the latest.
+	ExpirationDate time.Time `json:"expirationDate"`
+	// The IP address from which the user logged in.
+	IPAddress string `json:"ipAddress"`
+	// The first 256 bytes of the browser's User-Agent header at login.
+	UserAgent string `json:"userAgent"`
+	// Whether this request uses the session.
+	IsCurrent bool `json:"isCurrent"`
+}
+
+// SessionSearchResult is the response of [Client.SearchSessions].
+type SessionSearchResult struct {
+	Page  SearchQueryPageResponse `json:"page"`
+	Items []SessionResult         `json:"items,omitzero"`
 }
 
 // SignalBroadcastResult is the response of [Client.BroadcastSignal].

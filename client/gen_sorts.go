@@ -2,6 +2,16 @@
 
 package client
 
+// APITokenSortField is a sort field of [APITokenSearchQuery].
+type APITokenSortField string
+
+const (
+	APITokenSortByName           APITokenSortField = "name"
+	APITokenSortByUsername       APITokenSortField = "username"
+	APITokenSortByCreationDate   APITokenSortField = "creationDate"
+	APITokenSortByExpirationDate APITokenSortField = "expirationDate"
+)
+
 // AgentDefinitionSortField is a sort field of [AgentDefinitionSearchQuery].
 type AgentDefinitionSortField string
 
@@ -184,6 +194,14 @@ const (
 	DecisionRequirementsSortByVersion                  DecisionRequirementsSortField = "version"
 	DecisionRequirementsSortByDecisionRequirementsID   DecisionRequirementsSortField = "decisionRequirementsId"
 	DecisionRequirementsSortByTenantID                 DecisionRequirementsSortField = "tenantId"
+)
+
+// DisabledUserSortField is a sort field of [DisabledUserSearchQuery].
+type DisabledUserSortField string
+
+const (
+	DisabledUserSortByUsername     DisabledUserSortField = "username"
+	DisabledUserSortByDisabledDate DisabledUserSortField = "disabledDate"
 )
 
 // ElementInstanceSortField is a sort field of [ElementInstanceSearchQuery].
@@ -422,6 +440,14 @@ type RoleUserSortField string
 
 const (
 	RoleUserSortByUsername RoleUserSortField = "username"
+)
+
+// SessionSortField is a sort field of [SessionSearchQuery].
+type SessionSortField string
+
+const (
+	SessionSortByUsername     SessionSortField = "username"
+	SessionSortByCreationDate SessionSortField = "creationDate"
 )
 
 // TenantClientSortField is a sort field of [TenantClientSearchQueryRequest].

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -17,10 +18,10 @@ import (
 
 // These tests check the typed error of every documented status of every operation.
 
-// documentedStatuses reads each operation's error statuses from the OpenAPI specification.
-func documentedStatuses(t *testing.T) map[string][]int {
+// documentedStatuses reads each operation's error statuses from an OpenAPI document.
+func documentedStatuses(t *testing.T, path string) map[string][]int {
 	t.Helper()
-	data, err := os.ReadFile("../api/openapi.json")
+	data, err := os.ReadFile(path)
 	if err != nil {
 		t.Skip("SKIPPED: the contract is missing: ", err)
 	}
@@ -101,8 +102,8 @@ func sample(kind reflect.Type) reflect.Value {
 
 func methodName(op *operation) string {
 	name := op.id
-	for _, word := range []string{"Xml", "Id"} {
-		name = strings.ReplaceAll(name, word, map[string]string{"Xml": "XML", "Id": "ID"}[word])
+	for _, word := range []string{"Xml", "Id", "Api"} {
+		name = strings.ReplaceAll(name, word, strings.ToUpper(word))
 	}
 	return strings.ToUpper(name[:1]) + name[1:]
 }
@@ -137,7 +138,8 @@ func newTestClient(t *testing.T, address string, opts ...Option) *Client {
 }
 
 func TestEveryDocumentedStatusHasTypedError(t *testing.T) {
-	contract := documentedStatuses(t)
+	contract := documentedStatuses(t, "../api/openapi.json")
+	maps.Copy(contract, documentedStatuses(t, "../api/tutti.json"))
 	var status int
 	c := clientFailingWith(t, &status)
 	cells := 0

@@ -46,7 +46,7 @@ func WithAddress(address string) Option {
 	}
 }
 
-// WithAuth sets the authenticator: [NoAuth], [BasicAuth], [OAuth] or an [AuthFunc].
+// WithAuth sets the authenticator: [NoAuth], [BasicAuth], [BearerToken], [OAuth] or an [AuthFunc].
 func WithAuth(a Authenticator) Option {
 	return func(c *config) error {
 		if a == nil {

@@ -17,7 +17,7 @@ type operation struct {
 	id       string // "updateUserTask"
 	phrase   string // "update user task", for error messages
 	method   string
-	path     string   // below /v2 unless it starts with /cluster/v2; with {names}
+	path     string   // below /v2 unless it starts with /cluster/v2 or /tutti/v1; with {names}
 	safe     bool     // read-only, so it may be retried
 	free     bool     // exempt from backpressure because it reduces load
 	eventual bool     // eventually consistent on Camunda 8
@@ -130,7 +130,7 @@ func (r *request) form(form interface{ parts(*formWriter) }) {
 
 func (r *request) url() string {
 	var b strings.Builder
-	if strings.HasPrefix(r.op.path, "/cluster/v2/") {
+	if strings.HasPrefix(r.op.path, "/cluster/v2/") || strings.HasPrefix(r.op.path, "/tutti/v1/") {
 		b.WriteString(r.client.Address())
 	} else {
 		b.WriteString(r.client.baseURL)

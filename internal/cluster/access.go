@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"strconv"
 	"sync"
 
@@ -37,10 +38,10 @@ func (c *accessCache) put(d *identity.Directory, principal string, a *identity.A
 	c.access[principal] = a
 }
 
-// Access returns the current permissions of a caller, or nil if access checks are disabled. The result is cached until
-// the directory changes.
+// Access returns the current permissions of a caller, or nil if they are unrestricted. The result is cached until the
+// directory changes.
 func (c *Cluster) Access(principal identity.Principal) *identity.Access {
-	if c.opts.Checks == (identity.Checks{}) {
+	if c.opts.Checks == (identity.Checks{}) && principal.APIToken == "" {
 		return nil
 	}
 	d, key := c.Directory(), callerKey(principal)
@@ -54,11 +55,17 @@ func (c *Cluster) Access(principal identity.Principal) *identity.Access {
 
 // forwardedCaller applies the checks of the node that received a request. They differ from this node's while a rolling
 // restart changes the settings.
-func (m *member) forwardedCaller(principal identity.Principal, checks identity.Checks) engine.Caller {
+func (m *member) forwardedCaller(
+	ctx context.Context, principal identity.Principal, checks identity.Checks,
+) engine.Caller {
+	if principal.APIToken != "" && m.c.Directory().APIToken(principal.APIToken) == nil {
+		_ = m.c.WaitApplied(ctx) // the token may be new; on failure, the caller has no permissions
+	}
 	caller := engine.Caller{Principal: principal}
 	if checks == m.c.opts.Checks {
 		caller.Access = m.c.Access(principal)
-	} else if d := m.c.Directory(); checks != (identity.Checks{}) {
+	} else {
+		d := m.c.Directory()
 		caller.Access = d.Access(d.Profile(principal), checks)
 	}
 	return caller
@@ -73,6 +80,9 @@ func callerKey(principal identity.Principal) string {
 	}
 	if principal.Role != "" {
 		key = strconv.AppendQuote(append(key, 'p'), principal.Role)
+	}
+	if principal.APIToken != "" {
+		key = strconv.AppendQuote(append(key, 't'), principal.APIToken)
 	}
 	if principal.Groups != nil {
 		key = append(key, 'g')

@@ -172,7 +172,7 @@ func (jp *jobPoller) handleActivate(ctx context.Context, from int64, r activatio
 	if node := jp.c.peer(from); node != nil && r.Jobs.Wait > 0 {
 		jp.hints.subscribe(node, r.Jobs.Queues())
 	}
-	caller := jp.c.member.forwardedCaller(r.Caller, r.Checks)
+	caller := jp.c.member.forwardedCaller(ctx, r.Caller, r.Checks)
 	out, err := jp.collect(ctx, caller, r.Jobs, jp.localSources(rand.Int()))
 	if ctx.Err() != nil {
 		jp.returnJobs(out.Jobs)

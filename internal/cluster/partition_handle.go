@@ -187,7 +187,7 @@ func (m *member) handleExecute(ctx context.Context, _ int64, request commandRequ
 	if err != nil {
 		return encodeResponse(nil, err)
 	}
-	r.caller = m.forwardedCaller(request.Caller, request.Checks)
+	r.caller = m.forwardedCaller(ctx, request.Caller, request.Checks)
 	response, err := encodeResponse(r.runOn(ctx, p))
 	response.CreationRate = m.c.creations.rate.Load()
 	return response, err

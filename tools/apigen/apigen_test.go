@@ -11,6 +11,7 @@ import (
 
 const (
 	contractFile      = "../../api/openapi.json"
+	tuttiFile         = "../../api/tutti.json"
 	proseFile         = "../../api/prose.json"
 	errorStatusesFile = "../../api/error-statuses.json"
 	contractDir       = "../../internal/gateway/contract"
@@ -18,20 +19,18 @@ const (
 
 func parse(t *testing.T, path string) *apigen.Node {
 	t.Helper()
-	data, err := os.ReadFile(path)
+	n, err := apigen.ParseFile(path)
 	if err != nil {
 		t.Fatal(err)
-	}
-	n, err := apigen.Parse(data)
-	if err != nil {
-		t.Fatalf("%s: %v", path, err)
 	}
 	return n
 }
 
 func build(t *testing.T) *apigen.Model {
 	t.Helper()
-	m, err := apigen.Build(parse(t, contractFile))
+	document := parse(t, contractFile)
+	apigen.AddOperations(document, parse(t, tuttiFile))
+	m, err := apigen.Build(document)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,8 +78,23 @@ func TestContractIsAssembled(t *testing.T) {
 	}
 }
 
+func TestTuttiDocumentIsSelfContained(t *testing.T) {
+	own := parse(t, tuttiFile)
+	before := own.Append(nil, "")
+	if err := apigen.CopySharedComponents(own, parse(t, contractFile)); err != nil {
+		t.Error(err)
+	}
+	if !bytes.Equal(before, own.Append(nil, "")) {
+		t.Error("api/tutti.json is stale: run make generate")
+	}
+}
+
 func TestOperationCount(t *testing.T) {
-	if n := len(build(t).Operations); n != 244 {
+	m, err := apigen.Build(parse(t, contractFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if n := len(m.Operations); n != 244 {
 		t.Errorf("%d operations, want 244", n)
 	}
 }

@@ -89,6 +89,11 @@ func moveServers(path *Node) {
 		return
 	}
 	path.Remove("servers")
+	serveFromRoot(path)
+}
+
+// serveFromRoot sets the root URL as the server of each operation of a path.
+func serveFromRoot(path *Node) {
 	root := NewObject()
 	root.Set("url", NewString("/"))
 	for _, method := range path.Members {

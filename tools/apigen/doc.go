@@ -1,7 +1,8 @@
 // Package apigen generates Go code from the OpenAPI 3.0 contract. `make generate` runs it.
 //
 // [Parse] reads the document into a [Node] tree that preserves order. [Build] converts that to a [Model] of operations
-// and types. [Server], [Client] and [Catalog] each turn the model into source files.
+// and types; [AddOperations] first adds Tutti's own operations.
+// [Server], [Client] and [Catalog] each turn the model into source files.
 //
 // Build recognizes these conventions of the API:
 //   - A LongKey with x-semantic-type, or a union of such schemas, is a key: 64 bits, sent as a decimal string.

@@ -47,6 +47,7 @@ const contractAdditions = `{
 // TestExtendedContractCompiles type-checks the generated code together with the hand-written part of package contract.
 func TestExtendedContractCompiles(t *testing.T) {
 	document := parse(t, contractFile)
+	apigen.AddOperations(document, parse(t, tuttiFile))
 	additions, err := apigen.Parse([]byte(contractAdditions))
 	if err != nil {
 		t.Fatal(err)

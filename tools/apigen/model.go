@@ -158,7 +158,7 @@ type Operation struct {
 	Result               *Type // of a JSONResult: an object or a list
 	RawType              string
 	ErrorsHaveResult     bool   // some error statuses have Result as their body, not a problem detail
-	FullPath             string // Path with its prefix /v2, which the paths below /cluster/v2 lack
+	FullPath             string // Path with its prefix /v2, which the paths below /cluster/v2 and /tutti/v1 lack
 }
 
 // isResponseUnion reports whether o is a union that occurs only in responses.

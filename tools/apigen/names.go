@@ -16,6 +16,7 @@ var initialisms = map[string]string{
 	"Dmn":  "DMN",
 	"Api":  "API",
 	"Uri":  "URI",
+	"Ip":   "IP",
 }
 
 // goName makes an exported Go name: "processDefinitionId" is ProcessDefinitionID, "$or" is Or, "BPMN_ELEMENT" is

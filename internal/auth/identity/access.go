@@ -13,18 +13,29 @@ type Principal struct {
 	Groups *[]string // group ids from the token; nil means look them up in the directory
 	Role   string    // role of a built-in component, such as the connector runtime; empty otherwise
 	Tool   string    // the MCP tool that made the request, for the audit log; it grants nothing
+
+	APIToken string // id of the API token with which the user authenticated; empty otherwise
 }
 
 // Profile lists a principal's direct and inherited memberships.
 type Profile struct {
 	Groups, Roles, Tenants []string // sorted ids
 	owners                 []Ref    // the principal first, then every owner whose authorizations it inherits
+	usesToken              bool
+	token                  *APIToken // nil if usesToken is false or the token was revoked
+	isRevoked              bool      // the user is disabled or the token was revoked
+}
+
+// IsAdmin reports whether the principal has the role admin. An API token with restrictions does not count.
+func (p *Profile) IsAdmin() bool {
+	return slices.Contains(p.Roles, Admin) && !p.isRevoked && !p.token.IsRestricted()
 }
 
 // Profile resolves the memberships of p. Groups are inherited through mapping rules, roles through both, and tenants
-// through all three.
+// through all three. An API token can restrict the tenants.
 func (d *Directory) Profile(p Principal) *Profile {
-	out := &Profile{owners: []Ref{p.Ref}}
+	out := &Profile{owners: []Ref{p.Ref}, usesToken: p.APIToken != "", token: d.APIToken(p.APIToken)}
+	out.isRevoked = d.IsDisabled(p.Ref) || out.usesToken && out.token == nil
 	for _, id := range p.Rules {
 		out.owners = append(out.owners, Ref{TypeMappingRule, id})
 	}
@@ -40,6 +51,9 @@ func (d *Directory) Profile(p Principal) *Profile {
 	}
 	out.addOwners(TypeRole, out.Roles)
 	out.Tenants = d.parentIDs(out.owners, TypeTenant)
+	if out.token != nil && len(out.token.Tenants) > 0 {
+		out.Tenants = slices.DeleteFunc(out.Tenants, func(id string) bool { return !slices.Contains(out.token.Tenants, id) })
+	}
 	return out
 }
 
@@ -70,6 +84,7 @@ type Checks struct {
 // Access holds the effective permissions of one caller. The zero value grants no permissions.
 type Access struct {
 	user          string // username; empty for a client
+	usesToken     bool   // the user authenticated with an API token
 	groups        []string
 	grants        []*Authorization
 	unrestricted  bool     // authorization checks are disabled
@@ -78,25 +93,48 @@ type Access struct {
 }
 
 // Access collects the authorizations of a principal and of its groups, roles and mapping rules. It returns nil, which
-// means unrestricted, if all checks are disabled.
+// means unrestricted, if all checks are disabled. The restrictions of an API token apply even then.
 func (d *Directory) Access(p *Profile, c Checks) *Access {
-	if c == (Checks{}) {
+	switch {
+	case p.isRevoked:
+		return &Access{checksTenants: c.Tenants, tenants: p.Tenants} // without grants
+	case c == (Checks{}) && !p.token.IsRestricted():
 		return nil
 	}
-	a := &Access{groups: p.Groups, unrestricted: !c.Authorizations, checksTenants: c.Tenants, tenants: p.Tenants}
+	a := &Access{
+		usesToken: p.usesToken, groups: p.Groups, grants: d.EffectiveGrants(p), unrestricted: !c.Authorizations,
+		checksTenants: c.Tenants || p.token != nil && len(p.token.Tenants) > 0, tenants: p.Tenants,
+	}
 	if p.owners[0].Type == TypeUser {
 		a.user = p.owners[0].ID
 	}
-	a.grants = d.EffectiveGrants(p)
+	if a.unrestricted && p.token != nil && len(p.token.Scopes) > 0 { // the owner has all permissions
+		a.unrestricted, a.grants = false, nil
+		for _, s := range p.token.Scopes {
+			a.grants = append(a.grants, &Authorization{Resource: s.Resource, ID: s.ID, Permissions: s.Permissions})
+		}
+	}
 	return a
 }
 
-// EffectiveGrants returns the authorizations of a principal and of its groups, roles and mapping rules.
+// EffectiveGrants returns the authorizations of a principal and of its groups, roles and mapping rules, as far as they
+// are within the scopes of its API token.
 func (d *Directory) EffectiveGrants(p *Profile) (grants []*Authorization) {
 	for _, owner := range p.owners {
 		grants = append(grants, d.Grants(owner)...)
 	}
-	return grants
+	if p.token == nil || len(p.token.Scopes) == 0 {
+		return grants
+	}
+	var restricted []*Authorization
+	for _, grant := range grants {
+		for _, scope := range p.token.Scopes {
+			if part := scope.Restrict(grant); part != nil {
+				restricted = append(restricted, part)
+			}
+		}
+	}
+	return restricted
 }
 
 // ChecksAuthorizations reports whether operations require authorizations. a may be nil.
@@ -151,6 +189,9 @@ type Task struct {
 // type is enough, so that such callers get 404 instead of 403.
 func (a *Access) Permits(rule Rule, s Subject) bool {
 	if rule.Public || rule.Authenticated || a.unrestricted {
+		return true
+	}
+	if rule.Self && a.user != "" && !a.usesToken && (s.ID == a.user || s.ID == "") {
 		return true
 	}
 	counts := func(p Permission) bool { return s.Only == nil || slices.Contains(s.Only, p) }

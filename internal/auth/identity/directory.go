@@ -15,6 +15,8 @@ type Directory struct {
 	authorizations table[int64, *Authorization]
 	grants         table[Ref, []*Authorization] // by owner
 	sessions       table[string, *Session]
+	tokens         table[string, *APIToken]
+	disabled       table[string, *DisabledUser]
 	views          table[string, []*View] // by owner
 }
 
@@ -36,6 +38,10 @@ func (d *Directory) With(changes ...Change) *Directory {
 			next.containers = setOrDelete(next.containers, e.Ref, e, c.Deleted)
 		case *Session:
 			next.sessions = setOrDelete(next.sessions, e.ID, e, c.Deleted)
+		case *APIToken:
+			next.tokens = setOrDelete(next.tokens, e.ID, e, c.Deleted)
+		case *DisabledUser:
+			next.disabled = setOrDelete(next.disabled, e.Username, e, c.Deleted)
 		case *View:
 			next.views = updateList(next.views, e.Owner, e, c.Deleted, func(v *View) bool { return v.Name == e.Name })
 		case *MappingRule:
@@ -146,13 +152,20 @@ func (d *Directory) Members(container Ref, t Type) (out []Ref) {
 
 // HasAdmin reports whether the admin role has a member. Empty groups do not count, but groups that an identity provider
 // manages do.
-func (d *Directory) HasAdmin() bool {
-	for _, m := range d.Members(Ref{TypeRole, Admin}, "") {
-		if m.Type != TypeGroup || d.Container(m) == nil || len(d.Members(m, "")) > 0 {
-			return true
+func (d *Directory) HasAdmin() bool { return d.hasAdmin(func(Ref) bool { return true }) }
+
+// HasEnabledAdmin is like HasAdmin, but does not count disabled users.
+func (d *Directory) HasEnabledAdmin() bool {
+	return d.hasAdmin(func(r Ref) bool { return !d.IsDisabled(r) })
+}
+
+func (d *Directory) hasAdmin(counts func(Ref) bool) bool {
+	return slices.ContainsFunc(d.Members(Ref{TypeRole, Admin}, ""), func(m Ref) bool {
+		if m.Type == TypeGroup && d.Container(m) != nil {
+			return slices.ContainsFunc(d.Members(m, ""), counts)
 		}
-	}
-	return false
+		return counts(m)
+	})
 }
 
 // ResolveGroups replaces group names by group ids. An entry stays as it is if it is the id of a group, or if it is not

@@ -6,7 +6,7 @@
 //   - mapping rules, which match claims of a token;
 //   - memberships: groups contain users, clients and mapping rules; roles also contain groups; tenants also contain
 //     roles;
-//   - browser sessions and saved console views;
+//   - browser sessions, API tokens, disabled users and saved console views;
 //   - authorizations, which grant an owner permissions on one resource id, on a task property, or on * (all). There are
 //     no deny rules and no patterns.
 //

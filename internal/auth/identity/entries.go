@@ -140,6 +140,8 @@ const (
 	rowAuthorization = 5
 	rowSession       = 6
 	rowView          = 7
+	rowAPIToken      = 8
+	rowDisabledUser  = 9
 )
 
 // RowID returns the storage id of e, which is unique across all entry types.
@@ -160,6 +162,10 @@ func RowID(e Entry) []byte {
 		kind = rowSession
 	case *View:
 		kind = rowView
+	case *APIToken:
+		kind = rowAPIToken
+	case *DisabledUser:
+		kind = rowDisabledUser
 	}
 	return append([]byte{kind}, e.id()...)
 }
@@ -185,6 +191,10 @@ func DecodeRow(id, value []byte) (Entry, error) {
 		e = new(Session)
 	case rowView:
 		e = new(View)
+	case rowAPIToken:
+		e = new(APIToken)
+	case rowDisabledUser:
+		e = new(DisabledUser)
 	default:
 		return nil, fmt.Errorf("%w: identity row has unknown type %d", codec.ErrCorrupt, id[0])
 	}

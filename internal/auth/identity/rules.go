@@ -1,6 +1,9 @@
 package identity
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Rule describes the permissions that an API operation requires.
 type Rule struct {
@@ -9,13 +12,15 @@ type Rule struct {
 	Resource      Resource // otherwise the caller needs one permission in Any on this resource type,
 	Any           []Permission
 	OnTask        []Permission // or one of these on the user task
+	// Self allows users to act on themselves without a permission, unless they use an API token.
+	Self bool
 }
 
 // RuleOf returns the rule of an operation id. Every operation in the contract has a rule.
 func RuleOf(operation string) Rule { return rules[operation] }
 
 // rules maps operation ids to rules. Each entry has a resource type and its alternative permissions, optionally the
-// same for USER_TASK, and then the operations.
+// same for USER_TASK or the word self, and then the operations.
 var rules = parseRules(`
 authenticated: getAuthentication getSystemConfiguration getTopology getClusterTopology searchOwnAuthorizations
 public: createAdminUser getLicense getStatus getClusterStatus getClusterUpgradeStatus
@@ -126,8 +131,10 @@ TENANT UPDATE: assignClientToTenant assignGroupToTenant assignMappingRuleToTenan
     unassignGroupFromTenant unassignMappingRuleFromTenant unassignRoleFromTenant unassignUserFromTenant updateTenant
 TENANT DELETE: deleteTenant
 USER CREATE: createUser
-USER READ: getUser searchUsers
-USER UPDATE: updateUser
+USER READ: getUser searchUsers searchDisabledUsers
+USER READ self: searchApiTokens searchSessions
+USER UPDATE: updateUser disableUser enableUser
+USER UPDATE self: createApiToken revokeApiToken endSession endUserSessions
 USER DELETE: deleteUser
 `)
 
@@ -144,8 +151,8 @@ func parseRules(text string) map[string]Rule {
 		case words[0] == "authenticated":
 			rule = Rule{Authenticated: true}
 		default:
-			rule = Rule{Resource: Resource(words[0]), Any: permissionList(words[1])}
-			if len(words) > 2 {
+			rule = Rule{Resource: Resource(words[0]), Any: permissionList(words[1]), Self: slices.Contains(words, "self")}
+			if len(words) > 3 {
 				rule.OnTask = permissionList(words[3])
 			}
 		}

@@ -16,6 +16,8 @@ type Session struct {
 	Password  []byte // password hash at login; changing the password ends the session
 	Token     []byte // for OIDC logins: the token's claims as JSON
 	IDToken   []byte // for OIDC logins: the encrypted ID token, for the logout at the provider
+	Address   string // IP address of the browser at login
+	UserAgent string
 }
 
 func (s *Session) id() string { return s.ID }
@@ -28,6 +30,17 @@ func (s *Session) Fields(c *codec.Codec) {
 	c.Bytes(&s.Password)
 	c.Bytes(&s.Token)
 	c.Bytes(&s.IDToken)
+	c.String(&s.Address)
+	c.String(&s.UserAgent)
+}
+
+// IsExternal reports whether the user logged in through an identity provider.
+func (s *Session) IsExternal() bool { return len(s.Token) > 0 }
+
+// HasOldPassword reports whether s was started with a password that is no longer its user's.
+func (d *Directory) HasOldPassword(s *Session) bool {
+	user := d.User(s.Username)
+	return !s.IsExternal() && (user == nil || !bytes.Equal(user.Password, s.Password))
 }
 
 // Claims returns the token's claims, or nil for a password login.

@@ -10,7 +10,7 @@ import "strings"
 // Operation describes an API operation.
 type Operation struct {
 	ID, Method string
-	Path       string // relative to /v2, with {parameters}
+	Path       string // relative to /v2 unless it starts with /cluster/v2 or /tutti/v1, with {parameters}
 	Summary    string
 	Query      []Field  // query parameters
 	Body       []Field  // JSON body fields, except a search's filter, sort and page

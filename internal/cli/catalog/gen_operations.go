@@ -1776,4 +1776,56 @@ var operations = [...]Operation{
 	{
 		ID: "getClusterUpgradeStatus", Method: "GET", Path: "/cluster/v2/status/upgrade", Summary: "Get the upgrade status",
 	},
+	{
+		ID: "createApiToken", Method: "POST", Path: "/tutti/v1/api-tokens", Summary: "Create an API token",
+		Body: []Field{
+			{Name: "name", Kind: Text, Doc: "What the token is for. It is unique among the tokens of a user.", Required: true},
+			{Name: "username", Kind: Text, Doc: "The owner of the token; the caller by default."},
+			{Name: "expirationDate", Kind: Time, Doc: "When the token stops working: in 90 days by default, and in 366 days at most."},
+			{Name: "permissions", Kind: JSON, Doc: "Restricts the token to these permissions, as far as its owner has them. Without this field, the token has all permissions of its owner."},
+			{Name: "tenantIds", Kind: Text, Doc: "Restricts the token to these tenants of its owner. Without this field, the token has all tenants of its owner.", List: true},
+		},
+	},
+	{
+		ID: "searchApiTokens", Method: "POST", Path: "/tutti/v1/api-tokens/search", Summary: "Search API tokens",
+		Paged: true,
+		Sort:  []string{"name", "username", "creationDate", "expirationDate"},
+		Filter: []Field{
+			{Name: "tokenId", Kind: Text, Doc: "The id of the token.", Filter: true, Like: true},
+			{Name: "name", Kind: Text, Doc: "The name of the token.", Filter: true, Like: true},
+			{Name: "username", Kind: Text, Doc: "The owner of the token.", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "revokeApiToken", Method: "DELETE", Path: "/tutti/v1/api-tokens/{tokenId}", Summary: "Revoke an API token",
+	},
+	{
+		ID: "searchSessions", Method: "POST", Path: "/tutti/v1/sessions/search", Summary: "Search sessions",
+		Paged: true,
+		Sort:  []string{"username", "creationDate"},
+		Filter: []Field{
+			{Name: "username", Kind: Text, Doc: "The user who logged in.", Filter: true, Like: true},
+			{Name: "ipAddress", Kind: Text, Doc: "The IP address from which the user logged in.", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "endSession", Method: "DELETE", Path: "/tutti/v1/sessions/{sessionId}", Summary: "End a session",
+	},
+	{
+		ID: "endUserSessions", Method: "DELETE", Path: "/tutti/v1/users/{username}/sessions", Summary: "End all sessions of a user",
+	},
+	{
+		ID: "searchDisabledUsers", Method: "POST", Path: "/tutti/v1/disabled-users/search", Summary: "Search disabled users",
+		Paged: true,
+		Sort:  []string{"username", "disabledDate"},
+		Filter: []Field{
+			{Name: "username", Kind: Text, Doc: "The username of the user.", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "disableUser", Method: "PUT", Path: "/tutti/v1/disabled-users/{username}", Summary: "Disable a user",
+	},
+	{
+		ID: "enableUser", Method: "DELETE", Path: "/tutti/v1/disabled-users/{username}", Summary: "Enable a user",
+	},
 }

@@ -27,7 +27,7 @@ func (r *request) runsWhilePaused() bool {
 	switch r.cmd.(type) {
 	case *engine.Tick:
 		return false
-	case *globaltables.OpenSession, *globaltables.EndSession, *globaltables.SeedIdentity, *globaltables.CreateAdmin,
+	case *globaltables.OpenSession, *globaltables.LogOut, *globaltables.SeedIdentity, *globaltables.CreateAdmin,
 		*globaltables.ConfigureListeners, *audit.RecordDenial:
 		return true
 	}

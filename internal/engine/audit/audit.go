@@ -39,7 +39,7 @@ UNASSIGN USER_TASK: unassignUserTask
 UPDATE USER_TASK: updateUserTask
 COMPLETE USER_TASK: completeUserTask
 CREATE USER: createUser createAdminUser
-UPDATE USER: updateUser
+UPDATE USER: updateUser disableUser enableUser createApiToken revokeApiToken endSession endUserSessions
 DELETE USER: deleteUser
 CREATE GROUP: createGroup
 UPDATE GROUP: updateGroup

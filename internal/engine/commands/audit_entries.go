@@ -17,6 +17,9 @@ import (
 
 // entriesBefore returns the audit entries that must be read before cmd runs, because it may delete their entities.
 func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
+	if username, description := describeCredentialChange(tx, cmd); username != "" {
+		return []record.Audit{{EntityKey: username, Description: description}}
+	}
 	switch c := cmd.(type) {
 	case *globaltables.ChangeAuthorization:
 		if old := tx.Globals.Directory().Authorization(c.Authorization.Key); old != nil && c.Change == globaltables.Delete {

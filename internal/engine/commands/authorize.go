@@ -1,8 +1,6 @@
 package commands
 
 import (
-	"slices"
-
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/deployment"
@@ -34,7 +32,7 @@ func mayAffectAllTenants(tx *engine.Tx, caller engine.Caller) bool {
 	directory := tx.Globals.Directory()
 	for tenant := range directory.Containers(identity.TypeTenant) {
 		if !caller.Access.HasTenant(tenant.ID) {
-			return slices.Contains(directory.Profile(caller.Principal).Roles, identity.Admin)
+			return directory.Profile(caller.Principal).IsAdmin()
 		}
 	}
 	return true

@@ -248,7 +248,13 @@ var table = indexByType(
 	command(func(*globaltables.OpenSession) Traits {
 		return Traits{Route: Route{To: FirstPartition}}
 	}, nil),
-	command(func(*globaltables.EndSession) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
+	command(func(*globaltables.LogOut) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
+	credentialCommand[*globaltables.EndSession]("endSession"),
+	credentialCommand[*globaltables.EndUserSessions]("endUserSessions"),
+	credentialCommand[*globaltables.CreateAPIToken]("createApiToken"),
+	credentialCommand[*globaltables.RevokeAPIToken]("revokeApiToken"),
+	credentialCommand[*globaltables.DisableUser]("disableUser"),
+	credentialCommand[*globaltables.EnableUser]("enableUser"),
 	command(func(*globaltables.ChangePassword) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*globaltables.SaveView) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*audit.RecordSecretAccess) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),

@@ -75,13 +75,6 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 	if strings.Contains(a.Owner.ID, identity.All) {
 		errs = append(errs, "'ownerId' does not support wildcards, but is '"+a.Owner.ID+"': use a group or role")
 	}
-	if a.ID != identity.All && strings.Contains(a.ID, identity.All) {
-		errs = append(errs, "'resourceId' does not support partial wildcards, but is '"+a.ID+
-			"': use an exact id, or * for all resources")
-	}
-	if _, ok := secret.ParseReference(a.ID); a.Resource == "SECRET" && a.ID != identity.All && !ok {
-		errs = append(errs, "'resourceId' must be * or a reference such as "+secret.Prefix+"API_KEY, but is '"+a.ID+"'")
-	}
 	if operationNouns[a.Owner.Type] == "" || a.Owner.Type == identity.TypeTenant {
 		errs = append(errs, "'ownerType' must be one of USER, CLIENT, ROLE, GROUP and MAPPING_RULE, but is '"+
 			string(a.Owner.Type)+"'")
@@ -98,14 +91,26 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 		errs = append(errs, "'resourcePropertyName' must be one of "+strings.Join(properties, ", ")+", but is '"+a.Property+
 			"'")
 	}
-	if len(a.Permissions) == 0 {
-		errs = append(errs, "'permissionTypes' must have at least one permission")
+	errs.checkPermissions(a.Resource, a.ID, a.Permissions)
+	return errs.rejection()
+}
+
+// checkPermissions checks the resource id and the permissions of an authorization, or of a scope of an API token.
+func (v *violations) checkPermissions(resource identity.Resource, id string, permissions []identity.Permission) {
+	if id != identity.All && strings.Contains(id, identity.All) {
+		*v = append(*v, "'resourceId' does not support partial wildcards, but is '"+id+
+			"': use an exact id, or * for all resources")
 	}
-	for _, p := range a.Permissions {
-		if has := identity.Permissions(a.Resource); !slices.Contains(has, p) {
-			errs = append(errs, fmt.Sprintf("'permissionTypes' contains %s, but resources of type %s support only %v",
-				p, a.Resource, has))
+	if _, ok := secret.ParseReference(id); resource == "SECRET" && id != identity.All && !ok {
+		*v = append(*v, "'resourceId' must be * or a reference such as "+secret.Prefix+"API_KEY, but is '"+id+"'")
+	}
+	if len(permissions) == 0 {
+		*v = append(*v, "'permissionTypes' must have at least one permission")
+	}
+	for _, p := range permissions {
+		if has := identity.Permissions(resource); !slices.Contains(has, p) {
+			*v = append(*v, fmt.Sprintf("'permissionTypes' contains %s, but resources of type %s support only %v",
+				p, resource, has))
 		}
 	}
-	return errs.rejection()
 }

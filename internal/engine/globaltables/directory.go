@@ -12,13 +12,14 @@ import (
 )
 
 // changeDirectory applies identity changes on all partitions and then responds with value. With authorization enabled
-// it rejects removing the last administrator, because anyone could then create a new one.
+// it rejects removing or disabling the last administrator, because nobody could then manage the cluster.
 func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...identity.Change) (any, *engine.Rejection) {
 	next := tx.Globals.Directory().With(changes...)
-	if call.Caller.Access != nil && slices.ContainsFunc(changes, endsMembership) && tx.Globals.Directory().HasAdmin() &&
-		!next.HasAdmin() {
+	if call.Caller.Access != nil && slices.ContainsFunc(changes, canRemoveAdmin) &&
+		tx.Globals.Directory().HasEnabledAdmin() && !next.HasEnabledAdmin() {
 		return nil, engine.Reject(engine.InvalidState,
-			"The last administrator cannot be removed. Assign the role '%s' to another user or client first.", identity.Admin)
+			"The last administrator cannot be removed or disabled. Assign the role '%s' to another user or client first.",
+			identity.Admin)
 	}
 	value, rejection := replicate(tx, call, value, identityRows(changes)...)
 	tx.Globals.SetDirectory(next)
@@ -36,12 +37,25 @@ func identityRows(changes []identity.Change) []state.Row {
 	return rows
 }
 
-func endsMembership(c identity.Change) bool {
-	_, is := c.Entry.(*identity.Membership)
-	return is && c.Deleted
+func canRemoveAdmin(c identity.Change) bool {
+	switch c.Entry.(type) {
+	case *identity.Membership:
+		return c.Deleted
+	case *identity.DisabledUser:
+		return !c.Deleted
+	}
+	return false
 }
 
-// cascadeDelete returns the deletions of an entry and of its memberships, authorizations and saved views.
+// sortChanges sorts changes by row, because the directory's iterators have no fixed order.
+func sortChanges(changes []identity.Change) []identity.Change {
+	slices.SortFunc(changes, func(x, y identity.Change) int {
+		return slices.Compare(identity.RowID(x.Entry), identity.RowID(y.Entry))
+	})
+	return changes
+}
+
+// cascadeDelete returns the deletions of an entry and of everything that belongs to it, such as its memberships.
 func cascadeDelete(tx *engine.Tx, e identity.Entry, ref identity.Ref) []identity.Change {
 	d := tx.Globals.Directory()
 	deletions := []identity.Change{{Entry: e, Deleted: true}}
@@ -61,11 +75,27 @@ func cascadeDelete(tx *engine.Tx, e identity.Entry, ref identity.Ref) []identity
 		deletions = append(deletions, identity.Change{Entry: a, Deleted: true})
 	}
 	if ref.Type == identity.TypeUser {
-		for _, v := range d.Views(ref.ID) {
-			deletions = append(deletions, identity.Change{Entry: v, Deleted: true})
-		}
+		deletions = append(deletions, userDataDeletions(d, ref)...)
 	}
 	return deletions
+}
+
+// userDataDeletions returns the deletions of a user's saved views, sessions, API tokens and disabled state. A later user
+// of the same name must not inherit them.
+func userDataDeletions(d *identity.Directory, user identity.Ref) []identity.Change {
+	deletions := sessionDeletions(d, user.ID)
+	for _, v := range d.Views(user.ID) {
+		deletions = append(deletions, identity.Change{Entry: v, Deleted: true})
+	}
+	for token := range d.APITokens() {
+		if token.Username == user.ID {
+			deletions = append(deletions, identity.Change{Entry: token, Deleted: true})
+		}
+	}
+	if d.IsDisabled(user) {
+		deletions = append(deletions, identity.Change{Entry: &identity.DisabledUser{Username: user.ID}, Deleted: true})
+	}
+	return sortChanges(deletions)
 }
 
 // exists reports whether r exists. Clients and externally managed types are not stored, so any non-empty id exists.

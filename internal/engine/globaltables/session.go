@@ -1,8 +1,6 @@
 package globaltables
 
 import (
-	"slices"
-
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
 )
@@ -21,6 +19,9 @@ type OpenSession struct {
 
 // Execute implements engine.Command.
 func (c *OpenSession) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) {
+	if tx.Globals.Directory().IsDisabled(identity.Ref{Type: identity.TypeUser, ID: c.Session.Username}) {
+		return nil, engine.Reject(engine.Forbidden, "The user is disabled. Ask an administrator to enable it.")
+	}
 	changes := []identity.Change{{Entry: &c.Session}}
 	var all, own sessionTally
 	for s := range tx.Globals.Directory().Sessions() {
@@ -38,10 +39,7 @@ func (c *OpenSession) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Reject
 	case all.count >= MaxSessions:
 		changes = append(changes, identity.Change{Entry: all.oldest, Deleted: true})
 	}
-	slices.SortFunc(changes[1:], func(x, y identity.Change) int {
-		return slices.Compare(identity.RowID(x.Entry), identity.RowID(y.Entry))
-	})
-	changeSessions(tx, changes...)
+	changeSessions(tx, sortChanges(changes)...)
 	return nil, nil
 }
 
@@ -66,13 +64,52 @@ func (o *sessionTally) add(s *identity.Session) {
 	}
 }
 
-// EndSession deletes a session if it exists.
-type EndSession struct{ ID string }
+// LogOut deletes the session whose cookie a browser has presented, if it exists. It needs no permission.
+type LogOut struct{ ID string }
 
 // Execute implements engine.Command.
-func (c *EndSession) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) {
+func (c *LogOut) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) {
 	if s := tx.Globals.Directory().Session(c.ID); s != nil {
 		changeSessions(tx, identity.Change{Entry: s, Deleted: true})
 	}
 	return nil, nil
+}
+
+// EndSession deletes a session on behalf of its user or an administrator.
+type EndSession struct{ ID string }
+
+// Execute implements engine.Command.
+func (c *EndSession) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) {
+	s := tx.Globals.Directory().Session(c.ID)
+	if s == nil {
+		return nil, engine.Reject(engine.NotFound, "No session with this id exists.")
+	}
+	changeSessions(tx, identity.Change{Entry: s, Deleted: true})
+	return nil, nil
+}
+
+// EndUserSessions deletes all sessions of a user.
+type EndUserSessions struct {
+	Username   string
+	IsExternal bool // see DisableUser
+}
+
+// Execute implements engine.Command.
+func (c *EndUserSessions) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) {
+	d := tx.Globals.Directory()
+	if !c.IsExternal && d.User(c.Username) == nil {
+		return nil, rejectMissing(identity.Ref{Type: identity.TypeUser, ID: c.Username})
+	}
+	changeSessions(tx, sessionDeletions(d, c.Username)...)
+	return nil, nil
+}
+
+// sessionDeletions returns the deletions of all sessions of a user.
+func sessionDeletions(d *identity.Directory, username string) (deletions []identity.Change) {
+	for s := range d.Sessions() {
+		if s.Username == username {
+			deletions = append(deletions, identity.Change{Entry: s, Deleted: true})
+		}
+	}
+	return sortChanges(deletions)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/fairshare"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -84,8 +85,7 @@ func New(o Options) (*Console, error) {
 
 // ServeHTTP serves a request.
 func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if len(c.files) == 0 || strings.HasPrefix(r.URL.Path, "/v2/") || strings.HasPrefix(r.URL.Path, "/v1/") ||
-		strings.HasPrefix(r.URL.Path, "/cluster/v2/") {
+	if len(c.files) == 0 || contract.IsAPIPath(r.URL.Path) || strings.HasPrefix(r.URL.Path, "/v1/") {
 		c.options.Next.ServeHTTP(w, r)
 		return
 	}

@@ -7,6 +7,126 @@ import (
 	"time"
 )
 
+var fieldsOfAPITokenFilter = fieldTable{names: []string{"tokenId", "name", "username"}, required: 0x0, closed: true}
+
+func (v *APITokenFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "tokenId":
+			if r.optional(&seen, 0) {
+				v.TokenID = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "name":
+			if r.optional(&seen, 1) {
+				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "username":
+			if r.optional(&seen, 2) {
+				v.Username = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfAPITokenFilter)
+		}
+	}
+}
+
+var fieldsOfAPITokenPermission = fieldTable{names: []string{"resourceType", "resourceId", "permissionTypes"}, required: 0x7, closed: true}
+
+func (v *APITokenPermission) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "resourceType":
+			if r.required(&seen, 0) {
+				v.ResourceType = ResourceType(r.enum(valuesOfResourceType))
+			}
+		case "resourceId":
+			if r.required(&seen, 1) {
+				v.ResourceID = r.string(&stringRule1)
+			}
+		case "permissionTypes":
+			if r.required(&seen, 2) {
+				v.PermissionTypes = readList(r, &listRule2, func(r *reader) PermissionType { return PermissionType(r.enum(valuesOfPermissionType)) })
+			}
+		default:
+			r.skipUnknown(&fieldsOfAPITokenPermission)
+		}
+	}
+	r.checkRequired(&fieldsOfAPITokenPermission, seen)
+}
+
+var fieldsOfAPITokenRequest = fieldTable{names: []string{"name", "username", "expirationDate", "permissions", "tenantIds"}, required: 0x1, closed: true}
+
+func (v *APITokenRequest) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "name":
+			if r.required(&seen, 0) {
+				v.Name = r.string(&stringRule3)
+			}
+		case "username":
+			if r.optional(&seen, 1) {
+				v.Username = Some(r.string(&stringRule4))
+			}
+		case "expirationDate":
+			if r.optional(&seen, 2) {
+				v.ExpirationDate = Some(r.time())
+			}
+		case "permissions":
+			if r.optional(&seen, 3) {
+				v.Permissions = readList(r, &listRule5, readObject[APITokenPermission])
+			}
+		case "tenantIds":
+			if r.optional(&seen, 4) {
+				v.TenantIDs = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule4) })
+			}
+		default:
+			r.skipUnknown(&fieldsOfAPITokenRequest)
+		}
+	}
+	r.checkRequired(&fieldsOfAPITokenRequest, seen)
+}
+
+var fieldsOfAPITokenSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+
+func (v *APITokenSearchQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "sort":
+			if r.optional(&seen, 1) {
+				v.Sort = r.sort([]string{"name", "username", "creationDate", "expirationDate"})
+			}
+		case "filter":
+			if r.optional(&seen, 2) {
+				v.Filter = new(APITokenFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfAPITokenSearchQuery)
+		}
+	}
+}
+
 var fieldsOfAdHocSubProcessActivateActivitiesInstruction = fieldTable{names: []string{"elements", "cancelRemainingInstances"}, required: 0x1, closed: false}
 
 func (v *AdHocSubProcessActivateActivitiesInstruction) decode(r *reader) {
@@ -82,7 +202,7 @@ func (v *AgentDefinitionFilter) decode(r *reader) {
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 4) {
-				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule1) })
+				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule6) })
 			}
 		case "processDefinitionKey":
 			if r.optional(&seen, 5) {
@@ -154,11 +274,11 @@ func (v *AgentInstanceCreationRequest) decode(r *reader) {
 			}
 		case "jobLeaseToken":
 			if r.required(&seen, 2) {
-				v.JobLeaseToken = r.string(&stringRule2)
+				v.JobLeaseToken = r.string(&stringRule7)
 			}
 		case "history":
 			if r.required(&seen, 3) {
-				v.History = readList(r, &listRule3, readObject[AgentInstanceHistoryItem])
+				v.History = readList(r, &listRule2, readObject[AgentInstanceHistoryItem])
 			}
 		default:
 			r.skipUnknown(&fieldsOfAgentInstanceCreationRequest)
@@ -302,7 +422,7 @@ func (v *AgentInstanceHistoryItem) decode(r *reader) {
 		switch string(r.name) {
 		case "historyItemId":
 			if r.required(&seen, 0) {
-				v.HistoryItemID = r.string(&stringRule4)
+				v.HistoryItemID = r.string(&stringRule1)
 			}
 		case "loopIteration":
 			if r.required(&seen, 1) {
@@ -582,7 +702,7 @@ func (v *AgentInstanceUpdateRequest) decode(r *reader) {
 			}
 		case "jobLeaseToken":
 			if r.required(&seen, 3) {
-				v.JobLeaseToken = r.string(&stringRule2)
+				v.JobLeaseToken = r.string(&stringRule7)
 			}
 		case "history":
 			if r.optional(&seen, 4) {
@@ -1017,7 +1137,7 @@ func (v *BaseProcessInstanceFilterFields) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 18) {
-				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+				v.Tags = readList(r, &listRule8, func(r *reader) string { return r.string(&stringRule9) })
 			}
 		case "businessId":
 			if r.optional(&seen, 19) {
@@ -1383,7 +1503,7 @@ func (v *ConditionalEvaluationInstruction) decode(r *reader) {
 		switch string(r.name) {
 		case "tenantId":
 			if r.optional(&seen, 0) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "processDefinitionKey":
 			if r.optional(&seen, 1) {
@@ -1507,7 +1627,7 @@ func (v *CreateClusterVariableRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
-				v.Name = r.string(&stringRule8)
+				v.Name = r.string(&stringRule10)
 			}
 		case "value":
 			if r.required(&seen, 1) {
@@ -1515,7 +1635,7 @@ func (v *CreateClusterVariableRequest) decode(r *reader) {
 			}
 		case "metadata":
 			if r.optional(&seen, 2) {
-				v.Metadata = readMap(r, &listRule9, func(r *reader) JSON { return r.stringOrNumber() })
+				v.Metadata = readMap(r, &listRule11, func(r *reader) JSON { return r.stringOrNumber() })
 			}
 		case "kind":
 			if r.optional(&seen, 3) {
@@ -1561,7 +1681,7 @@ func (v *CreateGlobalTaskListenerRequest) decode(r *reader) {
 			}
 		case "id":
 			if r.required(&seen, 5) {
-				v.ID = r.string(&stringRule2)
+				v.ID = r.string(&stringRule7)
 			}
 		default:
 			r.skipUnknown(&fieldsOfCreateGlobalTaskListenerRequest)
@@ -1581,7 +1701,7 @@ func (v *DecisionDefinitionFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "decisionDefinitionId":
 			if r.optional(&seen, 0) {
-				v.DecisionDefinitionID = Some(r.string(&stringRule1))
+				v.DecisionDefinitionID = Some(r.string(&stringRule6))
 			}
 		case "name":
 			if r.optional(&seen, 1) {
@@ -1601,7 +1721,7 @@ func (v *DecisionDefinitionFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "decisionDefinitionKey":
 			if r.optional(&seen, 6) {
@@ -1665,7 +1785,7 @@ func (v *DecisionEvaluationInstruction) decode(r *reader) {
 		switch string(r.name) {
 		case "decisionDefinitionId":
 			if r.optional(&seen, 0) {
-				v.DecisionDefinitionID = Some(r.string(&stringRule1))
+				v.DecisionDefinitionID = Some(r.string(&stringRule6))
 			}
 		case "variables":
 			if r.optional(&seen, 1) {
@@ -1673,7 +1793,7 @@ func (v *DecisionEvaluationInstruction) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "decisionDefinitionKey":
 			if r.optional(&seen, 3) {
@@ -1721,7 +1841,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "decisionEvaluationInstanceKey":
 			if r.optional(&seen, 0) {
-				v.DecisionEvaluationInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) string { return r.string(&stringRule10) })
+				v.DecisionEvaluationInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) string { return r.string(&stringRule12) })
 			}
 		case "state":
 			if r.optional(&seen, 1) {
@@ -1739,7 +1859,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 			}
 		case "decisionDefinitionId":
 			if r.optional(&seen, 4) {
-				v.DecisionDefinitionID = Some(r.string(&stringRule1))
+				v.DecisionDefinitionID = Some(r.string(&stringRule6))
 			}
 		case "decisionDefinitionName":
 			if r.optional(&seen, 5) {
@@ -1755,7 +1875,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 8) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "decisionEvaluationKey":
 			if r.optional(&seen, 9) {
@@ -1851,7 +1971,7 @@ func (v *DecisionRequirementsFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 4) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "resourceName":
 			if r.optional(&seen, 5) {
@@ -1915,6 +2035,54 @@ func (v *DeleteResourceRequest) decode(r *reader) {
 	}
 }
 
+var fieldsOfDisabledUserFilter = fieldTable{names: []string{"username"}, required: 0x0, closed: true}
+
+func (v *DisabledUserFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "username":
+			if r.optional(&seen, 0) {
+				v.Username = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfDisabledUserFilter)
+		}
+	}
+}
+
+var fieldsOfDisabledUserSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+
+func (v *DisabledUserSearchQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "sort":
+			if r.optional(&seen, 1) {
+				v.Sort = r.sort([]string{"username", "disabledDate"})
+			}
+		case "filter":
+			if r.optional(&seen, 2) {
+				v.Filter = new(DisabledUserFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfDisabledUserSearchQuery)
+		}
+	}
+}
+
 var fieldsOfDocumentLinkRequest = fieldTable{names: []string{"timeToLive"}, required: 0x0, closed: false}
 
 func (v *DocumentLinkRequest) decode(r *reader) {
@@ -1962,7 +2130,7 @@ func (v *DocumentMetadata) decode(r *reader) {
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 4) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule1))
+				v.ProcessDefinitionID = Some(r.string(&stringRule6))
 			}
 		case "processInstanceKey":
 			if r.optional(&seen, 5) {
@@ -2005,7 +2173,7 @@ func (v *DocumentMetadataResponse) decode(r *reader) {
 			}
 		case "processDefinitionId":
 			if r.nullable(&seen, 4, &v.ProcessDefinitionID.state) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule1))
+				v.ProcessDefinitionID = Some(r.string(&stringRule6))
 			}
 		case "processInstanceKey":
 			if r.nullable(&seen, 5, &v.ProcessInstanceKey.state) {
@@ -2069,7 +2237,7 @@ func (v *ElementInstanceFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "processDefinitionId":
 			if r.optional(&seen, 0) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule1))
+				v.ProcessDefinitionID = Some(r.string(&stringRule6))
 			}
 		case "state":
 			if r.optional(&seen, 1) {
@@ -2095,7 +2263,7 @@ func (v *ElementInstanceFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 6) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "elementInstanceKey":
 			if r.optional(&seen, 7) {
@@ -2146,7 +2314,7 @@ func (v *ElementInstanceFilterFields) decode(r *reader) {
 		switch string(r.name) {
 		case "processDefinitionId":
 			if r.optional(&seen, 0) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule1))
+				v.ProcessDefinitionID = Some(r.string(&stringRule6))
 			}
 		case "state":
 			if r.optional(&seen, 1) {
@@ -2172,7 +2340,7 @@ func (v *ElementInstanceFilterFields) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 6) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "elementInstanceKey":
 			if r.optional(&seen, 7) {
@@ -2428,7 +2596,7 @@ func (v *GroupCreateRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "groupId":
 			if r.required(&seen, 0) {
-				v.GroupID = r.string(&stringRule4)
+				v.GroupID = r.string(&stringRule1)
 			}
 		case "name":
 			if r.required(&seen, 1) {
@@ -2768,7 +2936,7 @@ func (v *JobActivationRequest) decode(r *reader) {
 			}
 		case "tenantIds":
 			if r.optional(&seen, 6) {
-				v.TenantIDs = readList(r, nil, func(r *reader) string { return r.string(&stringRule7) })
+				v.TenantIDs = readList(r, nil, func(r *reader) string { return r.string(&stringRule4) })
 			}
 		case "tenantFilter":
 			if r.optional(&seen, 7) {
@@ -2860,11 +3028,11 @@ func (v *JobCompletionRequest) decode(r *reader) {
 			}
 		case "jobLeaseToken":
 			if r.nullable(&seen, 2, &v.JobLeaseToken.state) {
-				v.JobLeaseToken = Some(r.string(&stringRule2))
+				v.JobLeaseToken = Some(r.string(&stringRule7))
 			}
 		case "businessId":
 			if r.nullable(&seen, 3, &v.BusinessID.state) {
-				v.BusinessID = Some(r.string(&stringRule4))
+				v.BusinessID = Some(r.string(&stringRule1))
 			}
 		default:
 			r.skipUnknown(&fieldsOfJobCompletionRequest)
@@ -2895,7 +3063,7 @@ func (v *JobErrorRequest) decode(r *reader) {
 			}
 		case "jobLeaseToken":
 			if r.nullable(&seen, 3, &v.JobLeaseToken.state) {
-				v.JobLeaseToken = Some(r.string(&stringRule2))
+				v.JobLeaseToken = Some(r.string(&stringRule7))
 			}
 		default:
 			r.skipUnknown(&fieldsOfJobErrorRequest)
@@ -2992,7 +3160,7 @@ func (v *JobFailRequest) decode(r *reader) {
 			}
 		case "jobLeaseToken":
 			if r.nullable(&seen, 4, &v.JobLeaseToken.state) {
-				v.JobLeaseToken = Some(r.string(&stringRule2))
+				v.JobLeaseToken = Some(r.string(&stringRule7))
 			}
 		default:
 			r.skipUnknown(&fieldsOfJobFailRequest)
@@ -3382,7 +3550,7 @@ func (v *JobUpdateRequest) decode(r *reader) {
 			}
 		case "jobLeaseToken":
 			if r.nullable(&seen, 2, &v.JobLeaseToken.state) {
-				v.JobLeaseToken = Some(r.string(&stringRule2))
+				v.JobLeaseToken = Some(r.string(&stringRule7))
 			}
 		default:
 			r.skipUnknown(&fieldsOfJobUpdateRequest)
@@ -3467,7 +3635,7 @@ func (v *MappingRuleCreateRequest) decode(r *reader) {
 			}
 		case "mappingRuleId":
 			if r.required(&seen, 3) {
-				v.MappingRuleID = r.string(&stringRule7)
+				v.MappingRuleID = r.string(&stringRule4)
 			}
 		default:
 			r.skipUnknown(&fieldsOfMappingRuleCreateRequest)
@@ -3622,11 +3790,11 @@ func (v *MessageCorrelationRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 3) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "businessId":
 			if r.optional(&seen, 4) {
-				v.BusinessID = Some(r.string(&stringRule4))
+				v.BusinessID = Some(r.string(&stringRule1))
 			}
 		default:
 			r.skipUnknown(&fieldsOfMessageCorrelationRequest)
@@ -3666,11 +3834,11 @@ func (v *MessagePublicationRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "businessId":
 			if r.optional(&seen, 6) {
-				v.BusinessID = Some(r.string(&stringRule4))
+				v.BusinessID = Some(r.string(&stringRule1))
 			}
 		default:
 			r.skipUnknown(&fieldsOfMessagePublicationRequest)
@@ -3898,7 +4066,7 @@ func (v *ProcessDefinitionFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 6) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "processDefinitionKey":
 			if r.optional(&seen, 7) {
@@ -3953,11 +4121,11 @@ func (v *ProcessDefinitionInstanceVersionStatisticsFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "processDefinitionId":
 			if r.required(&seen, 0) {
-				v.ProcessDefinitionID = r.string(&stringRule1)
+				v.ProcessDefinitionID = r.string(&stringRule6)
 			}
 		case "tenantId":
 			if r.optional(&seen, 1) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		default:
 			r.skipUnknown(&fieldsOfProcessDefinitionInstanceVersionStatisticsFilter)
@@ -4136,7 +4304,7 @@ func (v *ProcessDefinitionStatisticsFilter) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 18) {
-				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+				v.Tags = readList(r, &listRule8, func(r *reader) string { return r.string(&stringRule9) })
 			}
 		case "businessId":
 			if r.optional(&seen, 19) {
@@ -4208,7 +4376,7 @@ func (v *ProcessInstanceBusinessIDAssignmentInstruction) decode(r *reader) {
 		switch string(r.name) {
 		case "businessId":
 			if r.required(&seen, 0) {
-				v.BusinessID = r.string(&stringRule4)
+				v.BusinessID = r.string(&stringRule1)
 			}
 		default:
 			r.skipUnknown(&fieldsOfProcessInstanceBusinessIDAssignmentInstruction)
@@ -4273,7 +4441,7 @@ func (v *ProcessInstanceCreationInstruction) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "operationReference":
 			if r.optional(&seen, 6) {
@@ -4293,19 +4461,19 @@ func (v *ProcessInstanceCreationInstruction) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 10) {
-				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+				v.Tags = readList(r, &listRule8, func(r *reader) string { return r.string(&stringRule9) })
 			}
 		case "businessId":
 			if r.optional(&seen, 11) {
-				v.BusinessID = Some(r.string(&stringRule4))
+				v.BusinessID = Some(r.string(&stringRule1))
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 12) {
-				v.ProcessDefinitionID = Some(r.string(&stringRule1))
+				v.ProcessDefinitionID = Some(r.string(&stringRule6))
 			}
 		case "processDefinitionVersionTag":
 			if r.optional(&seen, 13) {
-				v.ProcessDefinitionVersionTag = Some(r.string(&stringRule2))
+				v.ProcessDefinitionVersionTag = Some(r.string(&stringRule7))
 			}
 		default:
 			r.skipUnknown(&fieldsOfProcessInstanceCreationInstruction)
@@ -4477,7 +4645,7 @@ func (v *ProcessInstanceFilter) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 18) {
-				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+				v.Tags = readList(r, &listRule8, func(r *reader) string { return r.string(&stringRule9) })
 			}
 		case "businessId":
 			if r.optional(&seen, 19) {
@@ -4601,7 +4769,7 @@ func (v *ProcessInstanceFilterFields) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 18) {
-				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+				v.Tags = readList(r, &listRule8, func(r *reader) string { return r.string(&stringRule9) })
 			}
 		case "businessId":
 			if r.optional(&seen, 19) {
@@ -5018,7 +5186,7 @@ func (v *ResourceFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 6) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		default:
 			r.skipUnknown(&fieldsOfResourceFilter)
@@ -5136,7 +5304,7 @@ func (v *RoleCreateRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "roleId":
 			if r.required(&seen, 0) {
-				v.RoleID = r.string(&stringRule7)
+				v.RoleID = r.string(&stringRule4)
 			}
 		case "name":
 			if r.required(&seen, 1) {
@@ -5329,13 +5497,65 @@ func (v *SecretResolveRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "references":
 			if r.required(&seen, 0) {
-				v.References = readList(r, &listRule11, readString)
+				v.References = readList(r, &listRule13, readString)
 			}
 		default:
 			r.skipUnknown(&fieldsOfSecretResolveRequest)
 		}
 	}
 	r.checkRequired(&fieldsOfSecretResolveRequest, seen)
+}
+
+var fieldsOfSessionFilter = fieldTable{names: []string{"username", "ipAddress"}, required: 0x0, closed: true}
+
+func (v *SessionFilter) decode(r *reader) {
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "username":
+			if r.optional(&seen, 0) {
+				v.Username = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		case "ipAddress":
+			if r.optional(&seen, 1) {
+				v.IPAddress = readFilter(r, basicOps|notInOp|likeOp, readString)
+			}
+		default:
+			r.skipUnknown(&fieldsOfSessionFilter)
+		}
+	}
+}
+
+var fieldsOfSessionSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+
+func (v *SessionSearchQuery) decode(r *reader) {
+	v.Page = Page{Limit: defaultLimit}
+	if !r.openObject() {
+		return
+	}
+	var seen uint64
+	for r.nextField() {
+		switch string(r.name) {
+		case "page":
+			if r.optional(&seen, 0) {
+				v.Page = r.page(pageFrom | pageAfter | pageBefore)
+			}
+		case "sort":
+			if r.optional(&seen, 1) {
+				v.Sort = r.sort([]string{"username", "creationDate"})
+			}
+		case "filter":
+			if r.optional(&seen, 2) {
+				v.Filter = new(SessionFilter)
+				v.Filter.decode(r)
+			}
+		default:
+			r.skipUnknown(&fieldsOfSessionSearchQuery)
+		}
+	}
 }
 
 var fieldsOfSetVariableRequest = fieldTable{names: []string{"variables", "local", "operationReference"}, required: 0x1, closed: true}
@@ -5385,7 +5605,7 @@ func (v *SignalBroadcastRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		default:
 			r.skipUnknown(&fieldsOfSignalBroadcastRequest)
@@ -5525,7 +5745,7 @@ func (v *TenantCreateRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "tenantId":
 			if r.required(&seen, 0) {
-				v.TenantID = r.string(&stringRule7)
+				v.TenantID = r.string(&stringRule4)
 			}
 		case "name":
 			if r.required(&seen, 1) {
@@ -5553,7 +5773,7 @@ func (v *TenantFilter) decode(r *reader) {
 		switch string(r.name) {
 		case "tenantId":
 			if r.optional(&seen, 0) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "name":
 			if r.optional(&seen, 1) {
@@ -5681,7 +5901,7 @@ func (v *UpdateClusterVariableRequest) decode(r *reader) {
 			}
 		case "metadata":
 			if r.optional(&seen, 1) {
-				v.Metadata = readMap(r, &listRule9, func(r *reader) JSON { return r.stringOrNumber() })
+				v.Metadata = readMap(r, &listRule11, func(r *reader) JSON { return r.stringOrNumber() })
 			}
 		default:
 			r.skipUnknown(&fieldsOfUpdateClusterVariableRequest)
@@ -5801,7 +6021,7 @@ func (v *UserRequest) decode(r *reader) {
 			}
 		case "username":
 			if r.required(&seen, 1) {
-				v.Username = r.string(&stringRule7)
+				v.Username = r.string(&stringRule4)
 			}
 		case "name":
 			if r.optional(&seen, 2) {
@@ -6039,7 +6259,7 @@ func (v *UserTaskFilter) decode(r *reader) {
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 9) {
-				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule1) })
+				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule6) })
 			}
 		case "creationDate":
 			if r.optional(&seen, 10) {
@@ -6083,7 +6303,7 @@ func (v *UserTaskFilter) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 20) {
-				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+				v.Tags = readList(r, &listRule8, func(r *reader) string { return r.string(&stringRule9) })
 			}
 		case "$or":
 			if r.optional(&seen, 21) {
@@ -6143,7 +6363,7 @@ func (v *UserTaskFilterFields) decode(r *reader) {
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 9) {
-				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule1) })
+				v.ProcessDefinitionID = readFilter(r, basicOps|notInOp|likeOp, func(r *reader) string { return r.string(&stringRule6) })
 			}
 		case "creationDate":
 			if r.optional(&seen, 10) {
@@ -6187,7 +6407,7 @@ func (v *UserTaskFilterFields) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 20) {
-				v.Tags = readList(r, &listRule5, func(r *reader) string { return r.string(&stringRule6) })
+				v.Tags = readList(r, &listRule8, func(r *reader) string { return r.string(&stringRule9) })
 			}
 		default:
 			r.skipUnknown(&fieldsOfUserTaskFilterFields)
@@ -6343,7 +6563,7 @@ func (v *VariableFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&stringRule7))
+				v.TenantID = Some(r.string(&stringRule4))
 			}
 		case "isTruncated":
 			if r.optional(&seen, 3) {

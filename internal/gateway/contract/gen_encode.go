@@ -3,6 +3,66 @@
 package contract
 
 // AppendJSON appends the value as JSON.
+func (v *APITokenCreateResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"tokenId":`...)
+	b = appendString(b, v.TokenID)
+	b = append(b, `,"name":`...)
+	b = appendString(b, v.Name)
+	b = append(b, `,"username":`...)
+	b = appendString(b, v.Username)
+	b = append(b, `,"creationDate":`...)
+	b = appendTime(b, v.CreationDate)
+	b = append(b, `,"expirationDate":`...)
+	b = appendTime(b, v.ExpirationDate)
+	b = append(b, `,"permissions":`...)
+	b = appendObjects(b, v.Permissions)
+	b = append(b, `,"tenantIds":`...)
+	b = appendList(b, v.TenantIDs, appendString)
+	b = append(b, `,"token":`...)
+	b = appendString(b, v.Token)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *APITokenPermission) AppendJSON(b []byte) []byte {
+	b = append(b, `{"resourceType":`...)
+	b = appendString(b, v.ResourceType)
+	b = append(b, `,"resourceId":`...)
+	b = appendString(b, v.ResourceID)
+	b = append(b, `,"permissionTypes":`...)
+	b = appendList(b, v.PermissionTypes, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *APITokenResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"tokenId":`...)
+	b = appendString(b, v.TokenID)
+	b = append(b, `,"name":`...)
+	b = appendString(b, v.Name)
+	b = append(b, `,"username":`...)
+	b = appendString(b, v.Username)
+	b = append(b, `,"creationDate":`...)
+	b = appendTime(b, v.CreationDate)
+	b = append(b, `,"expirationDate":`...)
+	b = appendTime(b, v.ExpirationDate)
+	b = append(b, `,"permissions":`...)
+	b = appendObjects(b, v.Permissions)
+	b = append(b, `,"tenantIds":`...)
+	b = appendList(b, v.TenantIDs, appendString)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *APITokenSearchResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
 func (v *ActivatedJobResult) AppendJSON(b []byte) []byte {
 	b = append(b, `{"type":`...)
 	b = appendString(b, v.Type)
@@ -1350,6 +1410,24 @@ func (v *DeploymentResult) AppendJSON(b []byte) []byte {
 	b = appendString(b, v.TenantID)
 	b = append(b, `,"deployments":`...)
 	b = appendObjects(b, v.Deployments)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *DisabledUserResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"username":`...)
+	b = appendString(b, v.Username)
+	b = append(b, `,"disabledDate":`...)
+	b = appendTime(b, v.DisabledDate)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *DisabledUserSearchResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
 	return append(b, '}')
 }
 
@@ -2783,6 +2861,34 @@ func (v *SecretResolveResult) AppendJSON(b []byte) []byte {
 	b = appendObjects(b, v.Resolved)
 	b = append(b, `,"errors":`...)
 	b = appendObjects(b, v.Errors)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *SessionResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"sessionId":`...)
+	b = appendString(b, v.SessionID)
+	b = append(b, `,"username":`...)
+	b = appendString(b, v.Username)
+	b = append(b, `,"creationDate":`...)
+	b = appendTime(b, v.CreationDate)
+	b = append(b, `,"expirationDate":`...)
+	b = appendTime(b, v.ExpirationDate)
+	b = append(b, `,"ipAddress":`...)
+	b = appendString(b, v.IPAddress)
+	b = append(b, `,"userAgent":`...)
+	b = appendString(b, v.UserAgent)
+	b = append(b, `,"isCurrent":`...)
+	b = appendBool(b, v.IsCurrent)
+	return append(b, '}')
+}
+
+// AppendJSON appends the value as JSON.
+func (v *SessionSearchResult) AppendJSON(b []byte) []byte {
+	b = append(b, `{"page":`...)
+	b = v.Page.AppendJSON(b)
+	b = append(b, `,"items":`...)
+	b = appendObjects(b, v.Items)
 	return append(b, '}')
 }
 

@@ -207,7 +207,7 @@ type ListRuntimeBackupsInput struct {
 
 func (in *ListRuntimeBackupsInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Prefix = p.queryString("prefix", false, &stringRule12)
+	in.Prefix = p.queryString("prefix", false, &stringRule14)
 	return p.err()
 }
 
@@ -279,7 +279,7 @@ type ListHistoryBackupsInput struct {
 
 func (in *ListHistoryBackupsInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Prefix = p.queryString("prefix", false, &stringRule12)
+	in.Prefix = p.queryString("prefix", false, &stringRule14)
 	in.Verbose = p.queryBool("verbose", false).Or(true)
 	return p.err()
 }
@@ -410,7 +410,7 @@ type GetGlobalClusterVariableInput struct {
 
 func (in *GetGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathString("name", &stringRule4)
+	in.Name = p.pathString("name", &stringRule1)
 	return p.err()
 }
 
@@ -422,7 +422,7 @@ type UpdateGlobalClusterVariableInput struct {
 
 func (in *UpdateGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathString("name", &stringRule4)
+	in.Name = p.pathString("name", &stringRule1)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -434,7 +434,7 @@ type DeleteGlobalClusterVariableInput struct {
 
 func (in *DeleteGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathString("name", &stringRule4)
+	in.Name = p.pathString("name", &stringRule1)
 	return p.err()
 }
 
@@ -459,7 +459,7 @@ type CreateTenantClusterVariableInput struct {
 
 func (in *CreateTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -472,8 +472,8 @@ type GetTenantClusterVariableInput struct {
 
 func (in *GetTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.Name = p.pathString("name", &stringRule4)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.Name = p.pathString("name", &stringRule1)
 	return p.err()
 }
 
@@ -486,8 +486,8 @@ type UpdateTenantClusterVariableInput struct {
 
 func (in *UpdateTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.Name = p.pathString("name", &stringRule4)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.Name = p.pathString("name", &stringRule1)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -500,8 +500,8 @@ type DeleteTenantClusterVariableInput struct {
 
 func (in *DeleteTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.Name = p.pathString("name", &stringRule4)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.Name = p.pathString("name", &stringRule1)
 	return p.err()
 }
 
@@ -589,7 +589,7 @@ type GetDecisionInstanceInput struct {
 
 func (in *GetDecisionInstanceInput) decode(q *Request) error {
 	p := params{q: q}
-	in.DecisionEvaluationInstanceKey = p.pathString("decisionEvaluationInstanceKey", &stringRule10)
+	in.DecisionEvaluationInstanceKey = p.pathString("decisionEvaluationInstanceKey", &stringRule12)
 	return p.err()
 }
 
@@ -875,7 +875,7 @@ type GetGlobalTaskListenerInput struct {
 
 func (in *GetGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule2)
+	in.ID = p.pathString("id", &stringRule7)
 	return p.err()
 }
 
@@ -887,7 +887,7 @@ type UpdateGlobalTaskListenerInput struct {
 
 func (in *UpdateGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule2)
+	in.ID = p.pathString("id", &stringRule7)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -899,7 +899,7 @@ type DeleteGlobalTaskListenerInput struct {
 
 func (in *DeleteGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathString("id", &stringRule2)
+	in.ID = p.pathString("id", &stringRule7)
 	return p.err()
 }
 
@@ -943,7 +943,7 @@ type GetGroupInput struct {
 
 func (in *GetGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	return p.err()
 }
 
@@ -955,7 +955,7 @@ type UpdateGroupInput struct {
 
 func (in *UpdateGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -967,7 +967,7 @@ type DeleteGroupInput struct {
 
 func (in *DeleteGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	return p.err()
 }
 
@@ -979,7 +979,7 @@ type SearchClientsForGroupInput struct {
 
 func (in *SearchClientsForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -992,8 +992,8 @@ type AssignClientToGroupInput struct {
 
 func (in *AssignClientToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
-	in.ClientID = p.pathString("clientId", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule1)
+	in.ClientID = p.pathString("clientId", &stringRule4)
 	return p.err()
 }
 
@@ -1005,8 +1005,8 @@ type UnassignClientFromGroupInput struct {
 
 func (in *UnassignClientFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
-	in.ClientID = p.pathString("clientId", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule1)
+	in.ClientID = p.pathString("clientId", &stringRule4)
 	return p.err()
 }
 
@@ -1018,7 +1018,7 @@ type SearchMappingRulesForGroupInput struct {
 
 func (in *SearchMappingRulesForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1031,8 +1031,8 @@ type AssignMappingRuleToGroupInput struct {
 
 func (in *AssignMappingRuleToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule1)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	return p.err()
 }
 
@@ -1044,8 +1044,8 @@ type UnassignMappingRuleFromGroupInput struct {
 
 func (in *UnassignMappingRuleFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule1)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	return p.err()
 }
 
@@ -1057,7 +1057,7 @@ type SearchRolesForGroupInput struct {
 
 func (in *SearchRolesForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1070,7 +1070,7 @@ type SearchUsersForGroupInput struct {
 
 func (in *SearchUsersForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1083,8 +1083,8 @@ type AssignUserToGroupInput struct {
 
 func (in *AssignUserToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
-	in.Username = p.pathString("username", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule1)
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -1096,8 +1096,8 @@ type UnassignUserFromGroupInput struct {
 
 func (in *UnassignUserFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathString("groupId", &stringRule4)
-	in.Username = p.pathString("username", &stringRule7)
+	in.GroupID = p.pathString("groupId", &stringRule1)
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -1341,7 +1341,7 @@ type UpdateMappingRuleInput struct {
 
 func (in *UpdateMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1353,7 +1353,7 @@ type DeleteMappingRuleInput struct {
 
 func (in *DeleteMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	return p.err()
 }
 
@@ -1364,7 +1364,7 @@ type GetMappingRuleInput struct {
 
 func (in *GetMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	return p.err()
 }
 
@@ -1859,7 +1859,7 @@ type GetRoleInput struct {
 
 func (in *GetRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	return p.err()
 }
 
@@ -1871,7 +1871,7 @@ type UpdateRoleInput struct {
 
 func (in *UpdateRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -1883,7 +1883,7 @@ type DeleteRoleInput struct {
 
 func (in *DeleteRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	return p.err()
 }
 
@@ -1895,7 +1895,7 @@ type SearchClientsForRoleInput struct {
 
 func (in *SearchClientsForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1908,8 +1908,8 @@ type AssignRoleToClientInput struct {
 
 func (in *AssignRoleToClientInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
-	in.ClientID = p.pathString("clientId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
+	in.ClientID = p.pathString("clientId", &stringRule4)
 	return p.err()
 }
 
@@ -1921,8 +1921,8 @@ type UnassignRoleFromClientInput struct {
 
 func (in *UnassignRoleFromClientInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
-	in.ClientID = p.pathString("clientId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
+	in.ClientID = p.pathString("clientId", &stringRule4)
 	return p.err()
 }
 
@@ -1934,7 +1934,7 @@ type SearchGroupsForRoleInput struct {
 
 func (in *SearchGroupsForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1947,8 +1947,8 @@ type AssignRoleToGroupInput struct {
 
 func (in *AssignRoleToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.RoleID = p.pathString("roleId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	return p.err()
 }
 
@@ -1960,8 +1960,8 @@ type UnassignRoleFromGroupInput struct {
 
 func (in *UnassignRoleFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.RoleID = p.pathString("roleId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	return p.err()
 }
 
@@ -1973,7 +1973,7 @@ type SearchMappingRulesForRoleInput struct {
 
 func (in *SearchMappingRulesForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1986,8 +1986,8 @@ type AssignRoleToMappingRuleInput struct {
 
 func (in *AssignRoleToMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	return p.err()
 }
 
@@ -1999,8 +1999,8 @@ type UnassignRoleFromMappingRuleInput struct {
 
 func (in *UnassignRoleFromMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	return p.err()
 }
 
@@ -2012,7 +2012,7 @@ type SearchUsersForRoleInput struct {
 
 func (in *SearchUsersForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -2025,8 +2025,8 @@ type AssignRoleToUserInput struct {
 
 func (in *AssignRoleToUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
-	in.Username = p.pathString("username", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -2038,8 +2038,8 @@ type UnassignRoleFromUserInput struct {
 
 func (in *UnassignRoleFromUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathString("roleId", &stringRule7)
-	in.Username = p.pathString("username", &stringRule7)
+	in.RoleID = p.pathString("roleId", &stringRule4)
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -2108,7 +2108,7 @@ func (in *GetUsageMetricsInput) decode(q *Request) error {
 	p := params{q: q}
 	in.StartTime = p.queryTime("startTime", true).Value()
 	in.EndTime = p.queryTime("endTime", true).Value()
-	in.TenantID = p.queryString("tenantId", false, &stringRule7)
+	in.TenantID = p.queryString("tenantId", false, &stringRule4)
 	in.WithTenants = p.queryBool("withTenants", false).Or(false)
 	return p.err()
 }
@@ -2151,7 +2151,7 @@ type GetTenantInput struct {
 
 func (in *GetTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	return p.err()
 }
 
@@ -2163,7 +2163,7 @@ type UpdateTenantInput struct {
 
 func (in *UpdateTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -2175,7 +2175,7 @@ type DeleteTenantInput struct {
 
 func (in *DeleteTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	return p.err()
 }
 
@@ -2187,7 +2187,7 @@ type SearchClientsForTenantInput struct {
 
 func (in *SearchClientsForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -2200,8 +2200,8 @@ type AssignClientToTenantInput struct {
 
 func (in *AssignClientToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.ClientID = p.pathString("clientId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.ClientID = p.pathString("clientId", &stringRule4)
 	return p.err()
 }
 
@@ -2213,8 +2213,8 @@ type UnassignClientFromTenantInput struct {
 
 func (in *UnassignClientFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.ClientID = p.pathString("clientId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.ClientID = p.pathString("clientId", &stringRule4)
 	return p.err()
 }
 
@@ -2226,7 +2226,7 @@ type SearchGroupIDsForTenantInput struct {
 
 func (in *SearchGroupIDsForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -2239,8 +2239,8 @@ type AssignGroupToTenantInput struct {
 
 func (in *AssignGroupToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	return p.err()
 }
 
@@ -2252,8 +2252,8 @@ type UnassignGroupFromTenantInput struct {
 
 func (in *UnassignGroupFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.GroupID = p.pathString("groupId", &stringRule4)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.GroupID = p.pathString("groupId", &stringRule1)
 	return p.err()
 }
 
@@ -2265,7 +2265,7 @@ type SearchMappingRulesForTenantInput struct {
 
 func (in *SearchMappingRulesForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -2278,8 +2278,8 @@ type AssignMappingRuleToTenantInput struct {
 
 func (in *AssignMappingRuleToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	return p.err()
 }
 
@@ -2291,8 +2291,8 @@ type UnassignMappingRuleFromTenantInput struct {
 
 func (in *UnassignMappingRuleFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.MappingRuleID = p.pathString("mappingRuleId", &stringRule4)
 	return p.err()
 }
 
@@ -2304,7 +2304,7 @@ type SearchRolesForTenantInput struct {
 
 func (in *SearchRolesForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -2317,8 +2317,8 @@ type AssignRoleToTenantInput struct {
 
 func (in *AssignRoleToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	return p.err()
 }
 
@@ -2330,8 +2330,8 @@ type UnassignRoleFromTenantInput struct {
 
 func (in *UnassignRoleFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.RoleID = p.pathString("roleId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.RoleID = p.pathString("roleId", &stringRule4)
 	return p.err()
 }
 
@@ -2343,7 +2343,7 @@ type SearchUsersForTenantInput struct {
 
 func (in *SearchUsersForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -2356,8 +2356,8 @@ type AssignUserToTenantInput struct {
 
 func (in *AssignUserToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.Username = p.pathString("username", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -2369,8 +2369,8 @@ type UnassignUserFromTenantInput struct {
 
 func (in *UnassignUserFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathString("tenantId", &stringRule7)
-	in.Username = p.pathString("username", &stringRule7)
+	in.TenantID = p.pathString("tenantId", &stringRule4)
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -2469,7 +2469,7 @@ type ListRuntimeBackupsAsClusterAdminInput struct {
 func (in *ListRuntimeBackupsAsClusterAdminInput) decode(q *Request) error {
 	p := params{q: q}
 	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
-	in.Prefix = p.queryString("prefix", false, &stringRule12)
+	in.Prefix = p.queryString("prefix", false, &stringRule14)
 	return p.err()
 }
 
@@ -2555,7 +2555,7 @@ type ListHistoryBackupsAsClusterAdminInput struct {
 func (in *ListHistoryBackupsAsClusterAdminInput) decode(q *Request) error {
 	p := params{q: q}
 	in.PhysicalTenantID = p.queryString("physicalTenantId", false, nil)
-	in.Prefix = p.queryString("prefix", false, &stringRule12)
+	in.Prefix = p.queryString("prefix", false, &stringRule14)
 	in.Verbose = p.queryBool("verbose", false).Or(true)
 	return p.err()
 }
@@ -2663,7 +2663,7 @@ type GetUserInput struct {
 
 func (in *GetUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathString("username", &stringRule7)
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -2675,7 +2675,7 @@ type UpdateUserInput struct {
 
 func (in *UpdateUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathString("username", &stringRule7)
+	in.Username = p.pathString("username", &stringRule4)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -2687,7 +2687,7 @@ type DeleteUserInput struct {
 
 func (in *DeleteUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathString("username", &stringRule7)
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -2878,6 +2878,105 @@ type GetClusterUpgradeStatusInput struct {
 
 func (in *GetClusterUpgradeStatusInput) decode(q *Request) error {
 	p := params{q: q}
+	return p.err()
+}
+
+// CreateAPITokenInput is a request of createApiToken.
+type CreateAPITokenInput struct {
+	Body APITokenRequest
+}
+
+func (in *CreateAPITokenInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, true)
+	return p.err()
+}
+
+// SearchAPITokensInput is a request of searchApiTokens.
+type SearchAPITokensInput struct {
+	Body APITokenSearchQuery
+}
+
+func (in *SearchAPITokensInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// RevokeAPITokenInput is a request of revokeApiToken.
+type RevokeAPITokenInput struct {
+	TokenID string
+}
+
+func (in *RevokeAPITokenInput) decode(q *Request) error {
+	p := params{q: q}
+	in.TokenID = p.pathString("tokenId", &stringRule15)
+	return p.err()
+}
+
+// SearchSessionsInput is a request of searchSessions.
+type SearchSessionsInput struct {
+	Body SessionSearchQuery
+}
+
+func (in *SearchSessionsInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// EndSessionInput is a request of endSession.
+type EndSessionInput struct {
+	SessionID string
+}
+
+func (in *EndSessionInput) decode(q *Request) error {
+	p := params{q: q}
+	in.SessionID = p.pathString("sessionId", &stringRule15)
+	return p.err()
+}
+
+// EndUserSessionsInput is a request of endUserSessions.
+type EndUserSessionsInput struct {
+	Username string
+}
+
+func (in *EndUserSessionsInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Username = p.pathString("username", &stringRule4)
+	return p.err()
+}
+
+// SearchDisabledUsersInput is a request of searchDisabledUsers.
+type SearchDisabledUsersInput struct {
+	Body DisabledUserSearchQuery
+}
+
+func (in *SearchDisabledUsersInput) decode(q *Request) error {
+	p := params{q: q}
+	p.body(&in.Body, false)
+	return p.err()
+}
+
+// DisableUserInput is a request of disableUser.
+type DisableUserInput struct {
+	Username string
+}
+
+func (in *DisableUserInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Username = p.pathString("username", &stringRule4)
+	return p.err()
+}
+
+// EnableUserInput is a request of enableUser.
+type EnableUserInput struct {
+	Username string
+}
+
+func (in *EnableUserInput) decode(q *Request) error {
+	p := params{q: q}
+	in.Username = p.pathString("username", &stringRule4)
 	return p.err()
 }
 
@@ -3429,6 +3528,32 @@ type Handlers struct {
 	CancelClusterRebalance func(ctx context.Context, in *CancelClusterRebalanceInput) (*RebalanceCancellationResponse, error)
 	// GetClusterUpgradeStatus returns MIGRATED if all nodes run the same version. It needs no authentication.
 	GetClusterUpgradeStatus func(ctx context.Context, in *GetClusterUpgradeStatusInput) (*ClusterUpgradeStatusResponse, error)
+	// CreateAPIToken creates a token that authenticates as a user, with that user's permissions or fewer. Only this
+	// response contains the token. Users can create their own tokens; a token for another user needs UPDATE on that USER. A
+	// request that uses an API token cannot create one.
+	CreateAPIToken func(ctx context.Context, in *CreateAPITokenInput) (*APITokenCreateResult, error)
+	// SearchAPITokens finds the caller's own tokens and those of the users on which it has READ. Expired tokens are listed
+	// for at least 30 days.
+	SearchAPITokens func(ctx context.Context, in *SearchAPITokensInput) (*APITokenSearchResult, error)
+	// RevokeAPIToken deletes a token. Requests that are waiting with it get no more data. A token of another user needs
+	// UPDATE on that USER.
+	RevokeAPIToken func(ctx context.Context, in *RevokeAPITokenInput) error
+	// SearchSessions finds the caller's own browser sessions and those of the users on which it has READ.
+	SearchSessions func(ctx context.Context, in *SearchSessionsInput) (*SessionSearchResult, error)
+	// EndSession logs a browser out. A session of another user needs UPDATE on that USER.
+	EndSession func(ctx context.Context, in *EndSessionInput) error
+	// EndUserSessions logs a user out of all browsers. It also succeeds if the user has no session. Another user's sessions
+	// need UPDATE on that USER.
+	EndUserSessions func(ctx context.Context, in *EndUserSessionsInput) error
+	// SearchDisabledUsers finds the disabled users on which the caller has READ.
+	SearchDisabledUsers func(ctx context.Context, in *SearchDisabledUsersInput) (*DisabledUserSearchResult, error)
+	// DisableUser ends the sessions of a user, and refuses the user's password and tokens until the user is enabled.
+	// Memberships, authorizations and tasks stay. With OpenID Connect, any username can be disabled. It needs UPDATE on the
+	// USER, and also succeeds if the user is already disabled.
+	DisableUser func(ctx context.Context, in *DisableUserInput) error
+	// EnableUser lets a disabled user log in again, and makes the user's unexpired API tokens valid again. It needs UPDATE
+	// on the USER, and also succeeds if the user is not disabled.
+	EnableUser func(ctx context.Context, in *EnableUserInput) error
 }
 
 // Operations are all operations of the contract, in its order.
@@ -5756,6 +5881,91 @@ var Operations = [...]Operation{
 		isImplemented: func(h *Handlers) bool { return h.GetClusterUpgradeStatus != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 			return serveJSON(ctx, q, 200, false, h.GetClusterUpgradeStatus)
+		},
+	},
+	{
+		ID: "createApiToken", Method: "POST", Path: "/tutti/v1/api-tokens", FullPath: "/tutti/v1/api-tokens",
+		Tag: "API token", Summary: "Create an API token", Since: "",
+		RequestType: jsonType, BodyRequired: true,
+		Statuses: []int{201, 400, 401, 403, 404, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.CreateAPIToken != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 201, false, h.CreateAPIToken)
+		},
+	},
+	{
+		ID: "searchApiTokens", Method: "POST", Path: "/tutti/v1/api-tokens/search", FullPath: "/tutti/v1/api-tokens/search",
+		Tag: "API token", Summary: "Search API tokens", Since: "",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.SearchAPITokens != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchAPITokens)
+		},
+	},
+	{
+		ID: "revokeApiToken", Method: "DELETE", Path: "/tutti/v1/api-tokens/{tokenId}", FullPath: "/tutti/v1/api-tokens/{tokenId}",
+		Tag: "API token", Summary: "Revoke an API token", Since: "",
+		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.RevokeAPIToken != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.RevokeAPIToken)
+		},
+	},
+	{
+		ID: "searchSessions", Method: "POST", Path: "/tutti/v1/sessions/search", FullPath: "/tutti/v1/sessions/search",
+		Tag: "Session", Summary: "Search sessions", Since: "",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.SearchSessions != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchSessions)
+		},
+	},
+	{
+		ID: "endSession", Method: "DELETE", Path: "/tutti/v1/sessions/{sessionId}", FullPath: "/tutti/v1/sessions/{sessionId}",
+		Tag: "Session", Summary: "End a session", Since: "",
+		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.EndSession != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.EndSession)
+		},
+	},
+	{
+		ID: "endUserSessions", Method: "DELETE", Path: "/tutti/v1/users/{username}/sessions", FullPath: "/tutti/v1/users/{username}/sessions",
+		Tag: "Session", Summary: "End all sessions of a user", Since: "",
+		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.EndUserSessions != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.EndUserSessions)
+		},
+	},
+	{
+		ID: "searchDisabledUsers", Method: "POST", Path: "/tutti/v1/disabled-users/search", FullPath: "/tutti/v1/disabled-users/search",
+		Tag: "Disabled user", Summary: "Search disabled users", Since: "",
+		RequestType: jsonType, BodyRequired: false,
+		Statuses: []int{200, 400, 401, 500}, Success: 200, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.SearchDisabledUsers != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveJSON(ctx, q, 200, false, h.SearchDisabledUsers)
+		},
+	},
+	{
+		ID: "disableUser", Method: "PUT", Path: "/tutti/v1/disabled-users/{username}", FullPath: "/tutti/v1/disabled-users/{username}",
+		Tag: "Disabled user", Summary: "Disable a user", Since: "",
+		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.DisableUser != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.DisableUser)
+		},
+	},
+	{
+		ID: "enableUser", Method: "DELETE", Path: "/tutti/v1/disabled-users/{username}", FullPath: "/tutti/v1/disabled-users/{username}",
+		Tag: "Disabled user", Summary: "Enable a user", Since: "",
+		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
+		isImplemented: func(h *Handlers) bool { return h.EnableUser != nil },
+		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+			return serveEmpty(ctx, q, 204, h.EnableUser)
 		},
 	},
 }

@@ -3,6 +3,15 @@
 package contract
 
 // Conditions returns the filter's conditions, all of which must match.
+func (v *APITokenFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "tokenId", v.TokenID, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "username", v.Username, stringValue[string])
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
 func (v *AgentDefinitionFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "agentDefinitionKey", v.AgentDefinitionKey, numberValue[AgentDefinitionKey])
@@ -229,6 +238,13 @@ func (v *DecisionRequirementsFilter) Conditions() []Condition {
 	c = addEqual(c, "version", v.Version, numberValue[int32])
 	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
 	c = addEqual(c, "resourceName", v.ResourceName, stringValue[string])
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
+func (v *DisabledUserFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "username", v.Username, stringValue[string])
 	return c
 }
 
@@ -642,6 +658,14 @@ func (v *RoleFilterFields) Conditions() []Condition {
 }
 
 // Conditions returns the filter's conditions, all of which must match.
+func (v *SessionFilter) Conditions() []Condition {
+	var c []Condition
+	c = addFilter(c, "username", v.Username, stringValue[string])
+	c = addFilter(c, "ipAddress", v.IPAddress, stringValue[string])
+	return c
+}
+
+// Conditions returns the filter's conditions, all of which must match.
 func (v *TenantFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
@@ -764,6 +788,20 @@ func (v *VariableFilter) Conditions() []Condition {
 	c = addFilter(c, "scopeKey", v.ScopeKey, numberValue[ScopeKey])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	return c
+}
+
+// Paging returns the requested page.
+func (v *APITokenSearchQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *APITokenSearchQuery) Sorting() []SortField { return v.Sort }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *APITokenSearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
 }
 
 // Paging returns the requested page.
@@ -928,6 +966,20 @@ func (v *DecisionRequirementsSearchQuery) Sorting() []SortField { return v.Sort 
 
 // Conditions returns the search's conditions, all of which must match.
 func (v *DecisionRequirementsSearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
+}
+
+// Paging returns the requested page.
+func (v *DisabledUserSearchQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *DisabledUserSearchQuery) Sorting() []SortField { return v.Sort }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *DisabledUserSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
 	}
@@ -1252,6 +1304,20 @@ func (v *RoleUserSearchQueryRequest) Sorting() []SortField { return v.Sort }
 // Conditions returns the search's conditions, all of which must match.
 func (v *RoleUserSearchQueryRequest) Conditions() []Condition {
 	return nil
+}
+
+// Paging returns the requested page.
+func (v *SessionSearchQuery) Paging() Page { return v.Page.paging() }
+
+// Sorting returns the requested order; empty means any stable order.
+func (v *SessionSearchQuery) Sorting() []SortField { return v.Sort }
+
+// Conditions returns the search's conditions, all of which must match.
+func (v *SessionSearchQuery) Conditions() []Condition {
+	if v.Filter == nil {
+		return nil
+	}
+	return v.Filter.Conditions()
 }
 
 // Paging returns the requested page.

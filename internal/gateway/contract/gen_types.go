@@ -6,6 +6,90 @@ import (
 	"time"
 )
 
+// APITokenCreateResult: Describes a new API token, with its secret.
+type APITokenCreateResult struct {
+	TokenID string
+	// What the token is for.
+	Name string
+	// The owner of the token.
+	Username string
+	// When the token was created.
+	CreationDate time.Time
+	// When the token stops working.
+	ExpirationDate time.Time
+	// The permissions to which the token is restricted; empty if it has all permissions of its owner.
+	Permissions []APITokenPermission
+	// The tenants to which the token is restricted; empty if it has all tenants of its owner.
+	TenantIDs []string
+	// The secret to send as a bearer token. It cannot be read again.
+	Token string
+}
+
+// APITokenFilter: Selects API tokens.
+type APITokenFilter struct {
+	// The id of the token.
+	TokenID Filter[string]
+	// The name of the token.
+	Name Filter[string]
+	// The owner of the token.
+	Username Filter[string]
+}
+
+// APITokenPermission: Names permissions that an API token may use.
+type APITokenPermission struct {
+	// The type of the resource.
+	ResourceType ResourceType
+	// The id of a resource, or * for all.
+	ResourceID string
+	// The permissions on the resource.
+	PermissionTypes []PermissionType
+}
+
+// APITokenRequest: Describes a new API token.
+type APITokenRequest struct {
+	// What the token is for. It is unique among the tokens of a user.
+	Name string
+	// The owner of the token; the caller by default.
+	Username Opt[string]
+	// When the token stops working: in 90 days by default, and in 366 days at most.
+	ExpirationDate Opt[time.Time]
+	// Restricts the token to these permissions, as far as its owner has them. Without this field, the token has all
+	// permissions of its owner.
+	Permissions []APITokenPermission
+	// Restricts the token to these tenants of its owner. Without this field, the token has all tenants of its owner.
+	TenantIDs []string
+}
+
+// APITokenResult: Describes an API token, without its secret.
+type APITokenResult struct {
+	TokenID string
+	// What the token is for.
+	Name string
+	// The owner of the token.
+	Username string
+	// When the token was created.
+	CreationDate time.Time
+	// When the token stops working.
+	ExpirationDate time.Time
+	// The permissions to which the token is restricted; empty if it has all permissions of its owner.
+	Permissions []APITokenPermission
+	// The tenants to which the token is restricted; empty if it has all tenants of its owner.
+	TenantIDs []string
+}
+
+type APITokenSearchQuery struct {
+	Page Page
+	// The sort criteria, in order of precedence.
+	Sort []SortField
+	// The search conditions, all of which must match.
+	Filter *APITokenFilter
+}
+
+type APITokenSearchResult struct {
+	Page  SearchQueryPageResponse
+	Items []APITokenResult
+}
+
 type ActivatedJobResult struct {
 	Type                     string
 	ProcessDefinitionID      string
@@ -1266,6 +1350,32 @@ type DeploymentResult struct {
 	TenantID      string
 	// The deployed resources.
 	Deployments []DeploymentMetadataResult
+}
+
+// DisabledUserFilter: Selects disabled users.
+type DisabledUserFilter struct {
+	// The username of the user.
+	Username Filter[string]
+}
+
+// DisabledUserResult: Describes a disabled user.
+type DisabledUserResult struct {
+	Username string
+	// When the user was disabled.
+	DisabledDate time.Time
+}
+
+type DisabledUserSearchQuery struct {
+	Page Page
+	// The sort criteria, in order of precedence.
+	Sort []SortField
+	// The search conditions, all of which must match.
+	Filter *DisabledUserFilter
+}
+
+type DisabledUserSearchResult struct {
+	Page  SearchQueryPageResponse
+	Items []DisabledUserResult
 }
 
 type DocumentCreationBatchResponse struct {
@@ -3038,6 +3148,44 @@ type SecretResolveResult struct {
 	Resolved []ResolvedSecret
 	// Errors of the batch operation as a whole.
 	Errors []SecretResolutionError
+}
+
+// SessionFilter: Selects sessions.
+type SessionFilter struct {
+	// The user who logged in.
+	Username Filter[string]
+	// The IP address from which the user logged in.
+	IPAddress Filter[string]
+}
+
+// SessionResult: Describes a login in a browser.
+type SessionResult struct {
+	SessionID string
+	// The user who logged in.
+	Username string
+	// When the user logged in.
+	CreationDate time.Time
+	// When the session ends at the latest.
+	ExpirationDate time.Time
+	// The IP address from which the user logged in.
+	IPAddress string
+	// The first 256 bytes of the browser's User-Agent header at login.
+	UserAgent string
+	// Whether this request uses the session.
+	IsCurrent bool
+}
+
+type SessionSearchQuery struct {
+	Page Page
+	// The sort criteria, in order of precedence.
+	Sort []SortField
+	// The search conditions, all of which must match.
+	Filter *SessionFilter
+}
+
+type SessionSearchResult struct {
+	Page  SearchQueryPageResponse
+	Items []SessionResult
 }
 
 type SetVariableRequest struct {

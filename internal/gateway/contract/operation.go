@@ -13,8 +13,8 @@ import (
 type Operation struct {
 	ID       string // operationId: "createProcessInstance"
 	Method   string
-	Path     string // as in the contract: "/jobs/{jobKey}/completion", "/cluster/v2/status"
-	FullPath string // http.ServeMux pattern: "/v2/jobs/{jobKey}/completion", "/cluster/v2/status"
+	Path     string // below /v2, or else from the root: "/jobs/{jobKey}/completion", "/tutti/v1/api-tokens"
+	FullPath string // http.ServeMux pattern: "/v2/jobs/{jobKey}/completion", "/tutti/v1/api-tokens"
 	Tag      string
 	Summary  string
 	// RequestType is the content type of the request body, or empty if there is no body.
@@ -30,6 +30,17 @@ type Operation struct {
 	isImplemented func(*Handlers) bool
 	serve         func(context.Context, *Handlers, *Request) (Response, error)
 }
+
+// TuttiBase is the path of the operations that Tutti adds to Camunda's API.
+const TuttiBase = "/tutti/v1"
+
+// IsAPIPath reports whether a URL path is below one of the API's base paths.
+func IsAPIPath(path string) bool {
+	return strings.HasPrefix(strings.TrimPrefix(path, "/cluster"), "/v2/") || strings.HasPrefix(path, TuttiBase+"/")
+}
+
+// IsTuttiOnly reports whether the operation is below TuttiBase.
+func (o *Operation) IsTuttiOnly() bool { return strings.HasPrefix(o.FullPath, TuttiBase+"/") }
 
 // IsImplemented reports whether h has a handler for the operation.
 func (o *Operation) IsImplemented(h *Handlers) bool { return o.isImplemented(h) }

@@ -3,6 +3,7 @@ package docsite
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"sort"
 	"strings"
@@ -10,7 +11,8 @@ import (
 
 // contract is the subset of the OpenAPI document that the API reference uses.
 type contract struct {
-	Tags []struct {
+	Servers []server
+	Tags    []struct {
 		Name, Description string
 	}
 	Paths      map[string]map[string]operation
@@ -20,12 +22,16 @@ type contract struct {
 	}
 }
 
+// server is an OpenAPI Server Object.
+type server struct{ URL string }
+
 // operation is an OpenAPI Operation Object.
 type operation struct {
 	ID          string `json:"operationId"`
 	Summary     string
 	Description string
 	Tags        []string
+	Servers     []server
 	Since       string `json:"x-added-in-version"`
 	Parameters  []struct {
 		Name, In, Description string
@@ -38,7 +44,7 @@ type operation struct {
 	}
 	Responses map[string]response
 
-	Method, Path string `json:"-"`
+	Method, Path string `json:"-"` // the path starts at the root
 }
 
 // response is an OpenAPI Response Object.
@@ -64,9 +70,26 @@ type schema struct {
 	Default     any
 }
 
-func readContract(text []byte) (*contract, error) {
-	c := &contract{}
-	return c, json.Unmarshal(text, c)
+// readContract merges OpenAPI documents. It prefixes each path with the URL of its server.
+func readContract(documents ...[]byte) (*contract, error) {
+	all := &contract{Paths: map[string]map[string]operation{}}
+	all.Components.Schemas, all.Components.Responses = map[string]schema{}, map[string]response{}
+	for _, text := range documents {
+		var c contract
+		if err := json.Unmarshal(text, &c); err != nil {
+			return nil, err
+		}
+		all.Tags = append(all.Tags, c.Tags...)
+		maps.Copy(all.Components.Schemas, c.Components.Schemas)
+		maps.Copy(all.Components.Responses, c.Components.Responses)
+		for path, methods := range c.Paths {
+			for _, o := range methods {
+				base := slices.Concat(o.Servers, c.Servers)[0].URL
+				all.Paths[strings.TrimSuffix(base, "/")+path] = methods
+			}
+		}
+	}
+	return all, nil
 }
 
 // flatten resolves references and merges allOf, oneOf and anyOf. A union gets the fields of all its variants.

@@ -87,7 +87,7 @@ func (m *pageBuilder) resolveLink(dir, link string) (string, error) {
 	if fragment != "" {
 		fragment = "#" + fragment
 	}
-	if name == "../api/openapi.json" {
+	if name == "../api/openapi.json" || name == "../api/tutti.json" {
 		if fragment == "" {
 			return Path + referencePath, nil
 		}

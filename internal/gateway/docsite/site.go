@@ -54,7 +54,7 @@ func buildSite() (map[string]lazyFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	reference, err := readContract(api.OpenAPI)
+	reference, err := readContract(api.OpenAPI, api.Tutti)
 	if err != nil {
 		return nil, fmt.Errorf("reading the contract: %w", err)
 	}

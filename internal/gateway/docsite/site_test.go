@@ -134,8 +134,8 @@ func TestPathTraversalAndWritesAreRejected(t *testing.T) {
 
 func TestReferenceListsEveryOperation(t *testing.T) {
 	all := get(t, "/docs/api").Body.String()
-	if n := strings.Count(all, `<code class="method">`); n != 244 {
-		t.Errorf("found %d operations, expected 244", n)
+	if n := strings.Count(all, `<code class="method">`); n != 244+9 {
+		t.Errorf("found %d operations, expected 244 of Camunda and 9 of Tutti", n)
 	}
 	jobs := get(t, "/docs/api/job").Body.String()
 	for _, part := range []string{`<h2 id="completeJob">Complete a job`, "/v2/jobs/{jobKey}/completion",

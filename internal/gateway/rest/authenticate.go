@@ -50,7 +50,9 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 		directory := a.cluster.Directory()
 		principal, claims, problem := a.admit(op.ID, r)
 		// Retry after catching up: another node may just have created the user or the permission.
-		if problem != nil && !directoryTags[op.Tag] && a.cluster.WaitApplied(r.Context()) == nil {
+		isBehind := problem != nil && !directoryTags[op.Tag] && a.cluster.WaitApplied(r.Context()) == nil
+		// The delivery checks compare with directory, so it must not be older than the credentials.
+		if isBehind || problem == nil && directory != a.cluster.Directory() {
 			directory = a.cluster.Directory()
 			principal, claims, problem = a.admit(op.ID, r)
 		}
@@ -75,12 +77,15 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 
 // directoryTags are the tags of operations that read the node's in-memory tables instead of the read model.
 var directoryTags = map[string]bool{
+	"API token":       true,
 	"Authentication":  true,
 	"Authorization":   true,
+	"Disabled user":   true,
 	"Global listener": true,
 	"Group":           true,
 	"Mapping rule":    true,
 	"Secret":          true,
+	"Session":         true,
 	"Role":            true,
 	"Tenant":          true,
 	"User":            true,
@@ -123,10 +128,9 @@ func (a *API) RequireFullAccess(path string, next http.Handler, shared ...string
 func RequireAdmin(a *API, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		principal, problem := a.requireCaller(r)
-		if problem == nil && a.cluster.Access(principal).ChecksAuthorizations() &&
-			!slices.Contains(a.cluster.Directory().Profile(principal).Roles, identity.Admin) {
-			problem = problemf(http.StatusForbidden, TitleForbidden,
-				"access denied: this endpoint requires the role %s, which '%s' does not have", identity.Admin, principal.ID)
+		if problem == nil && !isAdmin(a, principal) {
+			problem = problemf(http.StatusForbidden, TitleForbidden, "access denied: this endpoint requires the role %s, "+
+				"which '%s' does not have, or does not pass on to an API token with restrictions", identity.Admin, principal.ID)
 		}
 		if problem != nil {
 			setSecurityHeaders(w.Header())
@@ -135,6 +139,16 @@ func RequireAdmin(a *API, next http.Handler) http.Handler {
 		}
 		next.ServeHTTP(w, r)
 	})
+}
+
+// isAdmin reports whether a principal has the role admin. Without authorization checks, all callers count, except API
+// tokens with restrictions.
+func isAdmin(a *API, principal identity.Principal) bool {
+	d := a.cluster.Directory()
+	if a.cluster.Access(principal).ChecksAuthorizations() || d.APIToken(principal.APIToken).IsRestricted() {
+		return d.Profile(principal).IsAdmin()
+	}
+	return true
 }
 
 // CallerKey returns a string that identifies the user or client of a request, or "" if it is anonymous.

@@ -7,12 +7,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/oauth2-proxy/mockoidc"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/auth/oidc"
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
@@ -50,6 +52,8 @@ var pathSubjects = map[string][2]string{
 	"tenantId":                      {"north", "north"},
 	"mappingRuleId":                 {"ops", "ops"},
 	"username":                      {"bo", "bo"},
+	"tokenId":                       {"bo-token", "bo"},
+	"sessionId":                     {"bo-session", "bo"},
 	"clientId":                      {"robot", "robot"},
 	"name":                          {"size", "size"},
 	"id":                            {"watch", "*"},
@@ -143,6 +147,10 @@ var sampleRequests = map[string]struct{ id, body string }{
 	"searchRoles":                                       {"clerk", `{}`},
 	"searchTenants":                                     {"north", `{}`},
 	"searchUsers":                                       {"bo", `{}`},
+	"searchApiTokens":                                   {"bo", `{}`},
+	"searchSessions":                                    {"bo", `{}`},
+	"searchDisabledUsers":                               {"cy", `{}`},
+	"createApiToken":                                    {"bo", `{"name":"more","username":"bo"}`},
 	"searchMappingRule":                                 {"ops", `{}`},
 	"searchRolesForGroup":                               {"clerk", `{}`},
 	"searchRolesForTenant":                              {"clerk", `{}`},
@@ -217,7 +225,23 @@ func newMatrix(t *testing.T) *matrix {
 		&globaltables.SeedIdentity{Entries: entries}); err != nil {
 		t.Fatal(err)
 	}
+	m.addCredentials(hash)
 	return m
+}
+
+// addCredentials gives bo an API token and a session, and disables the user cy.
+func (m *matrix) addCredentials(hash []byte) {
+	ada := identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}}
+	session := identity.Session{ID: "bo-session", Username: "bo", Password: hash, CreatedAt: time.Now().UnixMilli()}
+	for _, cmd := range []engine.Command{
+		&globaltables.CreateAPIToken{Token: identity.APIToken{ID: "bo-token", Name: "ci", Username: "bo"}},
+		&globaltables.OpenSession{Session: session},
+		&globaltables.DisableUser{User: identity.DisabledUser{Username: "cy"}, IsExternal: true},
+	} {
+		if _, err := m.server.cluster.Execute(m.t.Context(), ada, cmd); err != nil {
+			m.t.Fatal(err)
+		}
+	}
 }
 
 // populate creates an entity of every kind and records the keys.
@@ -437,7 +461,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 		})
 		expect("roled", "by a role", same(all))
 		expect("grouped", "by a group", same(all))
-		if op.Tag != "User" {
+		if op.Tag != "User" && op.Tag != "Session" { // with OIDC, local users and their sessions are not listed
 			expect("ruled", "by a mapping rule", same(all))
 		}
 		if !slices.Contains(tenantlessResources, rule.Resource) && !isGlobalVariableOperation(op) {

@@ -1,7 +1,6 @@
 package rest
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"net/http"
@@ -17,6 +16,9 @@ import (
 // caller anonymous, because tools such as c8ctl send default credentials to every server.
 func (a *API) identify(r *http.Request) (identity.Principal, identity.Claims, *Problem) {
 	principal, claims, problem := a.verifyCaller(r)
+	if problem == nil {
+		problem = identityHandlers{a}.rejectDisabled(principal)
+	}
 	if problem != nil && !a.options.Protected {
 		return identity.Principal{}, nil, nil
 	}
@@ -29,6 +31,10 @@ func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claim
 	if part, ok := r.Context().Value(internalClientKey{}).(identity.Principal); ok {
 		return part, nil, nil
 	}
+	if text := apiTokenOf(r); text != "" {
+		principal, problem = apiTokens{a}.authenticate(text)
+		return principal, nil, problem
+	}
 	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	switch {
 	case scheme == "":
@@ -38,7 +44,7 @@ func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claim
 		return principal, nil, problem
 	case !strings.EqualFold(scheme, "Bearer"):
 		return principal, nil, a.unauthorized(
-			"the Authorization header must use the Bearer scheme with a token from the identity provider")
+			"the Authorization header must use the Bearer scheme with an API token or one from the identity provider")
 	}
 	claims, err := a.options.Provider.Verify(r.Context(), strings.TrimSpace(token))
 	switch {
@@ -104,7 +110,7 @@ func (a *API) principalFromClaims(
 // principalFromSession returns the user of the request's session. A password change invalidates the session.
 func (a *API) principalFromSession(ctx context.Context) (principal identity.Principal, _ identity.Claims, _ *Problem) {
 	s, _ := ctx.Value(sessionKey{}).(*identity.Session)
-	if s == nil || (len(s.Token) > 0) != (a.options.Provider != nil) {
+	if s == nil || s.IsExternal() != (a.options.Provider != nil) {
 		return principal, nil, nil // there is no session, or it was created under another authentication method
 	}
 	// A long request can outlive its session.
@@ -118,7 +124,7 @@ func (a *API) principalFromSession(ctx context.Context) (principal identity.Prin
 		}
 		return a.principalFromClaims(claims, true)
 	}
-	if user := a.cluster.Directory().User(s.Username); user == nil || !bytes.Equal(user.Password, s.Password) {
+	if a.cluster.Directory().HasOldPassword(s) {
 		return principal, nil, a.unauthorized("the session has ended because the password was changed: log in again")
 	}
 	return identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: s.Username}}, nil, nil

@@ -105,6 +105,7 @@ func (a *API) Handlers() *contract.Handlers {
 	a.registerClusterVariables(h)
 	secretHandlers{a}.register(h)
 	identityHandlers{a}.register(h)
+	apiTokens{a}.register(h)
 	a.registerGlobalListeners(h)
 	a.registerSystem(h)
 	backupHandlers{a}.register(h)

@@ -139,7 +139,7 @@ func (s *testServer) send(method, path, body string) testResponse {
 func (s *testServer) sendAs(method, path, contentType string, body io.Reader) testResponse {
 	s.t.Helper()
 	base := s.url
-	if strings.HasPrefix(path, "/cluster/v2/") {
+	if strings.HasPrefix(path, "/cluster/v2/") || strings.HasPrefix(path, "/tutti/v1/") {
 		base = strings.TrimSuffix(base, Base)
 	}
 	r, err := http.NewRequest(method, base+path, body)

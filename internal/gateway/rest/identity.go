@@ -2,6 +2,7 @@ package rest
 
 import (
 	"context"
+	"fmt"
 	"iter"
 	"net/http"
 	"strings"
@@ -20,6 +21,8 @@ type identityHandlers struct{ api *API }
 // in-memory directory, which contains all acknowledged changes.
 func (ih identityHandlers) register(h *contract.Handlers) {
 	ih.registerUsers(h)
+	ih.registerDisabledUsers(h)
+	ih.registerSessions(h)
 	ih.registerGroups(h)
 	ih.registerRoles(h)
 	ih.registerTenants(h)
@@ -33,19 +36,25 @@ func searchPermitted[E, T any](
 	ctx context.Context, a *API, all iter.Seq[E], id func(E) string, fields search.ListFields[E], r contract.SearchRequest,
 	convert func(E) T,
 ) (contract.SearchQueryPageResponse, []T, error) {
+	return searchInMemory(permittedEntries(ctx, a, all, id), id, fields, r, convert)
+}
+
+// permittedEntries returns the entries for which the caller may use the current operation. resourceID returns the id
+// that authorizations refer to.
+func permittedEntries[E any](ctx context.Context, a *API, all iter.Seq[E], resourceID func(E) string) iter.Seq[E] {
 	request := requestInfoFrom(ctx)
 	access, rule := a.cluster.Access(request.principal), identity.RuleOf(request.operation)
-	if access == nil {
-		return searchInMemory(all, id, fields, r, convert)
-	}
-	return searchInMemory(func(yield func(E) bool) {
+	return func(yield func(E) bool) {
 		for e := range all {
-			if access.Permits(rule, identity.Subject{ID: id(e)}) && !yield(e) {
+			if (access == nil || access.Permits(rule, identity.Subject{ID: resourceID(e)})) && !yield(e) {
 				return
 			}
 		}
-	}, id, fields, r, convert)
+	}
 }
+
+// sortableTime formats Unix milliseconds for search.ListFields, which sorts text.
+func sortableTime(millis int64) string { return fmt.Sprintf("%019d", millis) }
 
 // searchInMemory filters, sorts and pages entries and converts the results.
 func searchInMemory[E, T any](

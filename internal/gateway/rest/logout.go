@@ -20,7 +20,7 @@ func (s *Sessions) logout(w http.ResponseWriter, r *http.Request) {
 	}
 	found, ok := s.findSession(r)
 	if ok {
-		if p := s.api.executeAs(r, identity.Principal{}, &globaltables.EndSession{ID: found.ID}); p != nil {
+		if p := s.api.executeAs(r, identity.Principal{}, &globaltables.LogOut{ID: found.ID}); p != nil {
 			s.reject(w, r, p)
 			return
 		}

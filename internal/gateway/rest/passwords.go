@@ -82,7 +82,8 @@ var dummyHash = sync.OnceValue(func() []byte { return identity.HashPassword("unk
 func (l *passwordVerifier) authenticate(r *http.Request) (principal identity.Principal, _ *Problem) {
 	username, password, ok := r.BasicAuth()
 	if !ok {
-		return principal, unauthorized("the Authorization header must use the Basic scheme with username and password")
+		return principal, unauthorized(
+			"the Authorization header must use the Basic scheme with username and password, or Bearer with an API token")
 	}
 	user, problem := l.login(r, username, password)
 	if problem == nil {

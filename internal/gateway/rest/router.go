@@ -23,7 +23,8 @@ func (s *Server) registerRoutes() {
 		}
 		s.mux.Handle(op.Method+" "+op.FullPath, h)
 	}
-	s.mux.Handle("GET "+Base+"/openapi.json", openAPIHandler())
+	s.mux.Handle("GET "+Base+"/openapi.json", openAPIHandler(api.OpenAPI))
+	s.mux.Handle("GET "+contract.TuttiBase+"/openapi.json", openAPIHandler(api.Tutti))
 	s.mux.HandleFunc("GET /{$}", s.serveIndex)
 	s.mux.HandleFunc("/", s.serveUnmatched)
 }
@@ -43,9 +44,9 @@ func (s *Server) serveIndex(w http.ResponseWriter, _ *http.Request) {
 	_ = writeBody(w, http.StatusOK, jsonContentType, append(text, '\n'))
 }
 
-// openAPIHandler serves the OpenAPI document.
-func openAPIHandler() http.Handler {
-	sum := sha256.Sum256(api.OpenAPI)
+// openAPIHandler serves an OpenAPI document.
+func openAPIHandler(document []byte) http.Handler {
+	sum := sha256.Sum256(document)
 	tag := `"` + base64.RawURLEncoding.EncodeToString(sum[:12]) + `"`
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-cache")
@@ -54,7 +55,7 @@ func openAPIHandler() http.Handler {
 			w.WriteHeader(http.StatusNotModified)
 			return
 		}
-		_ = writeBody(w, http.StatusOK, "application/json", api.OpenAPI)
+		_ = writeBody(w, http.StatusOK, "application/json", document)
 	})
 }
 
@@ -83,6 +84,10 @@ func (s *Server) notFound(w http.ResponseWriter, r *http.Request) {
 		s.fail(w, r, problem)
 		return
 	}
+	base := Base
+	if strings.HasPrefix(r.URL.Path, contract.TuttiBase+"/") {
+		base = contract.TuttiBase
+	}
 	s.fail(w, r, problemf(http.StatusNotFound, TitleNotFound,
-		"nothing is served at this path; the API is under %s and its operations are listed in %s/openapi.json", Base, Base))
+		"nothing is served at this path; the API is under %s and its operations are listed in %s/openapi.json", base, base))
 }

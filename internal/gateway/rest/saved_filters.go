@@ -58,6 +58,8 @@ func (a *API) serveSavedFilters(
 	case principal.Type == identity.TypeClient:
 		return problemf(http.StatusForbidden, TitleForbidden, "only users have saved filters, and '%s' is a client",
 			principal.ID)
+	case principal.APIToken != "":
+		return problemf(http.StatusForbidden, TitleForbidden, "an API token cannot use the saved filters of its owner")
 	case r.Method == http.MethodGet && name == "":
 		all := []savedFilter{}
 		for _, v := range a.cluster.Directory().Views(principal.ID) {

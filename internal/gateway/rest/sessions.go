@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"mime"
+	"net"
 	"net/http"
 	"net/url"
 	"strings"
@@ -20,6 +21,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/basepath"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 const (
@@ -31,6 +33,7 @@ const (
 	maxLoginBody = 4 << 10
 	loginTimeout = 10 * time.Minute
 
+	maxUserAgent    = 256  // bytes that a session keeps
 	maxReturnURL    = 1000 // bytes; the URL is stored in a cookie during login
 	sessionCookie   = "tutti-session"
 	attemptCookie   = "tutti-login" // holds the state of an OIDC login in progress
@@ -214,6 +217,8 @@ func (s *Sessions) startSession(w http.ResponseWriter, r *http.Request, principa
 		principal.IDToken = sessionCipher(token).Seal(nil, nil, principal.IDToken, nil)
 	}
 	principal.ID, principal.CreatedAt = sessionID(token), now.UnixMilli()
+	principal.Address, _, _ = net.SplitHostPort(r.RemoteAddr)
+	principal.UserAgent = strings.ToValidUTF8(r.UserAgent()[:min(len(r.UserAgent()), maxUserAgent)], "")
 	if err := s.api.executeAs(r, identity.Principal{}, &globaltables.OpenSession{
 		Session:      principal,
 		ExpireBefore: now.Add(-maxSessionAge).UnixMilli(),
@@ -354,7 +359,7 @@ func safeReturnURL(to string) string {
 
 // isNavigation reports whether r is a browser navigation. Plain HTTP has no Sec-Fetch-Mode, so Accept is the fallback.
 func isNavigation(r *http.Request) bool {
-	if r.Method != http.MethodGet || strings.HasPrefix(strings.TrimPrefix(r.URL.Path, "/cluster"), Base+"/") {
+	if r.Method != http.MethodGet || contract.IsAPIPath(r.URL.Path) {
 		return false
 	}
 	mode := r.Header.Get("Sec-Fetch-Mode")

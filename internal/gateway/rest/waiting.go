@@ -84,7 +84,8 @@ func (q waitingRequests) checkResultRecipient(ctx context.Context, created *engi
 }
 
 // currentAccess returns the caller's current permissions, which are nil without access checks. It returns a problem if
-// the caller's user, password or session is gone, or if this node may have missed a revocation.
+// the caller is disabled, if its user, password, API token or session is gone, or if this node may have missed a
+// revocation.
 func (q waitingRequests) currentAccess(ctx context.Context) (*identity.Access, *Problem) {
 	a, r := q.api, requestInfoFrom(ctx)
 	if err := a.cluster.DatabaseErr(); err != nil {
@@ -95,6 +96,10 @@ func (q waitingRequests) currentAccess(ctx context.Context) (*identity.Access, *
 	case ctx.Value(sessionKey{}) != nil:
 		r.principal, _, problem = a.principalFromSession(ctx)
 	case d == r.directory:
+	case r.principal.APIToken != "":
+		if d.APIToken(r.principal.APIToken) == nil {
+			problem = a.unauthorized("the API token was revoked while the request was waiting")
+		}
 	case r.claims != nil: // the mapping rules may have changed
 		r.principal, _, problem = a.principalFromClaims(r.claims, false)
 	case r.principal.Type == identity.TypeUser:
@@ -102,6 +107,9 @@ func (q waitingRequests) currentAccess(ctx context.Context) (*identity.Access, *
 		if before == nil || now == nil || !bytes.Equal(before.Password, now.Password) {
 			problem = a.unauthorized("the user was deleted or the password was changed while the request was waiting")
 		}
+	}
+	if problem == nil {
+		problem = identityHandlers{a}.rejectDisabled(r.principal)
 	}
 	if problem != nil {
 		return nil, problem
@@ -116,5 +124,5 @@ func (q waitingRequests) checkTokenExpiry(ctx context.Context) *Problem {
 			return q.api.unauthorized("the token is invalid: " + err.Error())
 		}
 	}
-	return nil
+	return apiTokens(q).checkExpiry(q.api.cluster.Directory().APIToken(requestInfoFrom(ctx).principal.APIToken))
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"mime"
 	"net/http"
 	"slices"
@@ -118,21 +119,30 @@ type spec struct {
 	operations map[string]map[string]any
 }
 
+// loadSpec returns Camunda's contract with the operations and schemas of Tutti's own document added.
 var loadSpec = sync.OnceValue(func() *spec {
-	d := &spec{operations: map[string]map[string]any{}}
-	decoder := json.NewDecoder(bytes.NewReader(api.OpenAPI))
-	decoder.UseNumber()
-	if err := decoder.Decode(&d.root); err != nil {
-		panic(fmt.Sprintf("contracttest: the contract is not valid JSON: %v", err))
-	}
-	for _, path := range asObject(d.root["paths"]) {
-		for _, op := range asObject(path) {
-			id, _ := asObject(op)["operationId"].(string)
-			d.operations[id] = asObject(op)
+	own := parseDocument(api.Tutti)
+	d := &spec{root: parseDocument(api.OpenAPI), operations: map[string]map[string]any{}}
+	maps.Copy(asObject(asObject(d.root["components"])["schemas"]), asObject(asObject(own["components"])["schemas"]))
+	for _, document := range []map[string]any{d.root, own} {
+		for _, path := range asObject(document["paths"]) {
+			for _, op := range asObject(path) {
+				id, _ := asObject(op)["operationId"].(string)
+				d.operations[id] = asObject(op)
+			}
 		}
 	}
 	return d
 })
+
+func parseDocument(text []byte) (root map[string]any) {
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.UseNumber()
+	if err := decoder.Decode(&root); err != nil {
+		panic(fmt.Sprintf("contracttest: the contract is not valid JSON: %v", err))
+	}
+	return root
+}
 
 func asObject(v any) map[string]any {
 	m, _ := v.(map[string]any)

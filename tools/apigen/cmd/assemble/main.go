@@ -1,5 +1,6 @@
-// Command assemble merges descriptions, error statuses and overrides into api/openapi.json. Run it in the tools
-// directory. To adopt a new API version, pass its OpenAPI document as -structure.
+// Command assemble merges descriptions, error statuses and overrides into api/openapi.json, and copies the components
+// that api/tutti.json shares with it. Run it in the tools directory. To adopt a new API version, pass its OpenAPI
+// document as -structure.
 package main
 
 import (
@@ -16,28 +17,33 @@ func main() {
 	errorStatuses := flag.String("error-statuses", "../api/error-statuses.json", "error statuses to add")
 	overrides := flag.String("overrides", "../api/overrides.json", "a JSON merge patch to apply")
 	out := flag.String("out", "../api/openapi.json", "the file to write")
+	own := flag.String("tutti", "../api/tutti.json", "the document of Tutti's own operations")
 	lenient := flag.Bool("lenient", false, "write the file even when prose is missing")
 	flag.Parse()
-	if err := run(*structure, *prose, *errorStatuses, *overrides, *out, *lenient); err != nil {
+	err := run(*structure, *prose, *errorStatuses, *overrides, *out, *lenient)
+	if err == nil {
+		err = copyComponents(*own, *out)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "assemble:", err)
 		os.Exit(1)
 	}
 }
 
 func run(structure, prose, errorStatuses, overrides, out string, lenient bool) error {
-	document, err := read(structure)
+	document, err := apigen.ParseFile(structure)
 	if err != nil {
 		return err
 	}
-	descriptions, err := read(prose)
+	descriptions, err := apigen.ParseFile(prose)
 	if err != nil {
 		return err
 	}
-	failures, err := read(errorStatuses)
+	failures, err := apigen.ParseFile(errorStatuses)
 	if err != nil {
 		return err
 	}
-	patch, err := read(overrides)
+	patch, err := apigen.ParseFile(overrides)
 	if err != nil {
 		return err
 	}
@@ -48,13 +54,24 @@ func run(structure, prose, errorStatuses, overrides, out string, lenient bool) e
 	if err := apigen.Assemble(document, descriptions); err != nil && !lenient {
 		return err
 	}
-	return os.WriteFile(out, append(document.Append(nil, ""), '\n'), 0o644)
+	return write(out, document)
 }
 
-func read(path string) (*apigen.Node, error) {
-	data, err := os.ReadFile(path)
+func copyComponents(ownPath, basePath string) error {
+	own, err := apigen.ParseFile(ownPath)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return apigen.Parse(data)
+	base, err := apigen.ParseFile(basePath)
+	if err != nil {
+		return err
+	}
+	if err := apigen.CopySharedComponents(own, base); err != nil {
+		return fmt.Errorf("%s: %w", ownPath, err)
+	}
+	return write(ownPath, own)
+}
+
+func write(path string, document *apigen.Node) error {
+	return os.WriteFile(path, append(document.Append(nil, ""), '\n'), 0o644)
 }

@@ -12,25 +12,27 @@ import (
 
 func main() {
 	in := flag.String("contract", "../api/openapi.json", "the contract")
+	own := flag.String("tutti", "../api/tutti.json", "the document of Tutti's own operations")
 	server := flag.String("server", "../internal/gateway/contract", "the directory of package contract")
 	client := flag.String("client", "../client", "the directory of package client")
 	catalog := flag.String("catalog", "../internal/cli/catalog", "the directory of package catalog")
 	flag.Parse()
-	if err := run(*in, *server, *client, *catalog); err != nil {
+	if err := run(*in, *own, *server, *client, *catalog); err != nil {
 		fmt.Fprintln(os.Stderr, "generate:", err)
 		os.Exit(1)
 	}
 }
 
-func run(in, server, client, catalog string) error {
-	data, err := os.ReadFile(in)
+func run(in, ownPath, server, client, catalog string) error {
+	document, err := apigen.ParseFile(in)
 	if err != nil {
 		return err
 	}
-	document, err := apigen.Parse(data)
+	own, err := apigen.ParseFile(ownPath)
 	if err != nil {
 		return err
 	}
+	apigen.AddOperations(document, own)
 	model, err := apigen.Build(document)
 	if err != nil {
 		return err

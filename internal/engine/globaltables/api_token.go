@@ -1,0 +1,111 @@
+package globaltables
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
+)
+
+// Limits on API tokens. Expired tokens count until they are revoked or removed.
+const (
+	maxTokens        = 10_000
+	maxTokensPerUser = 50
+	// expiredTokenRetention is how long an expired token stays listed, so that its owner can see why it fails.
+	expiredTokenRetention = 30 * 24 * time.Hour
+)
+
+// CreateAPIToken stores an API token, and removes those that expired long before it was created.
+type CreateAPIToken struct{ Token identity.APIToken }
+
+// Execute implements engine.Command.
+func (c *CreateAPIToken) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+	d, token := tx.Globals.Directory(), &c.Token
+	owner := identity.Ref{Type: identity.TypeUser, ID: token.Username}
+	switch {
+	case !token.IsExternal && d.User(owner.ID) == nil:
+		return nil, rejectMissing(owner)
+	case d.IsDisabled(owner):
+		return nil, engine.Reject(engine.InvalidState, "The user '%s' is disabled. Enable the user first.", owner.ID)
+	}
+	if r := checkToken(d, token, call.Caller.Access); r != nil {
+		return nil, r
+	}
+	changes := []identity.Change{{Entry: token}}
+	all, own := 0, 0
+	for other := range d.APITokens() {
+		switch {
+		case other.ExpiresAt < token.CreatedAt-expiredTokenRetention.Milliseconds():
+			changes = append(changes, identity.Change{Entry: other, Deleted: true})
+		case other.Username != owner.ID:
+			all++
+		case other.Name == token.Name:
+			return nil, engine.Reject(engine.AlreadyExists,
+				"The user '%s' already has an API token named '%s'. Revoke it, or choose another name.", owner.ID, token.Name)
+		default:
+			all, own = all+1, own+1
+		}
+	}
+	switch {
+	case own >= maxTokensPerUser:
+		return nil, engine.Reject(engine.InvalidState,
+			"The user '%s' has reached the limit of %d API tokens. Revoke one first.", owner.ID, maxTokensPerUser)
+	case all >= maxTokens:
+		return nil, engine.Reject(engine.InvalidState,
+			"The cluster has reached the limit of %d API tokens. Revoke one first.", maxTokens)
+	}
+	return changeDirectory(tx, call, nil, sortChanges(changes)...)
+}
+
+// checkToken rejects an invalid name, and scopes and tenants that the token could not use. creator is the access of the
+// caller, which tells whether the cluster checks authorizations.
+func checkToken(d *identity.Directory, token *identity.APIToken, creator *identity.Access) *engine.Rejection {
+	var errs violations
+	errs.checkNotBlank("name", token.Name)
+	if strings.ContainsFunc(token.Name, unicode.IsControl) {
+		errs = append(errs, "'name' must not contain control characters")
+	}
+	owner := d.Profile(identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: token.Username}})
+	hint := ""
+	if token.IsExternal {
+		hint = " without claims: assign it to the user in Tutti, not through the identity provider's groups or a mapping rule"
+	}
+	grants := d.EffectiveGrants(owner)
+	for _, scope := range token.Scopes {
+		if errs.checkPermissions(scope.Resource, scope.ID, scope.Permissions); len(errs) > 0 {
+			break
+		}
+		for _, p := range scope.Permissions {
+			single := identity.Scope{Resource: scope.Resource, ID: scope.ID, Permissions: []identity.Permission{p}}
+			if creator.ChecksAuthorizations() &&
+				!slices.ContainsFunc(grants, func(a *identity.Authorization) bool { return single.Restrict(a) != nil }) {
+				errs = append(errs, fmt.Sprintf("'permissions' contains %s on '%s' of type %s, which '%s' does not have%s",
+					p, scope.ID, scope.Resource, token.Username, hint))
+				break
+			}
+		}
+	}
+	for _, tenant := range token.Tenants {
+		if !slices.Contains(owner.Tenants, tenant) {
+			errs = append(errs, fmt.Sprintf("'tenantIds' contains '%s', which '%s' does not have%s",
+				tenant, token.Username, hint))
+		}
+	}
+	return errs.rejection()
+}
+
+// RevokeAPIToken deletes an API token.
+type RevokeAPIToken struct{ ID string }
+
+// Execute implements engine.Command.
+func (c *RevokeAPIToken) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+	token := tx.Globals.Directory().APIToken(c.ID)
+	if token == nil {
+		return nil, engine.Reject(engine.NotFound, "No API token with this id exists.")
+	}
+	return changeDirectory(tx, call, nil, identity.Change{Entry: token, Deleted: true})
+}

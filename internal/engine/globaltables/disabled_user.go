@@ -1,0 +1,44 @@
+package globaltables
+
+import (
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
+)
+
+// DisableUser disables a user and ends the user's sessions.
+type DisableUser struct {
+	User       identity.DisabledUser
+	IsExternal bool // an identity provider manages the users, so any username exists
+}
+
+// Execute implements engine.Command.
+func (c *DisableUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+	d, user := tx.Globals.Directory(), identity.Ref{Type: identity.TypeUser, ID: c.User.Username}
+	switch {
+	case !c.IsExternal && d.User(user.ID) == nil:
+		return nil, rejectMissing(user)
+	case d.IsDisabled(user):
+		return nil, nil
+	case call.Caller.Ref == user:
+		return nil, engine.Reject(engine.InvalidState, "You cannot disable yourself. Ask another administrator.")
+	}
+	return changeDirectory(tx, call, nil, append(sessionDeletions(d, user.ID), identity.Change{Entry: &c.User})...)
+}
+
+// EnableUser reverses DisableUser, except that the ended sessions stay ended.
+type EnableUser struct {
+	Username   string
+	IsExternal bool // see DisableUser
+}
+
+// Execute implements engine.Command.
+func (c *EnableUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+	d, user := tx.Globals.Directory(), identity.Ref{Type: identity.TypeUser, ID: c.Username}
+	switch {
+	case d.IsDisabled(user):
+		return changeDirectory(tx, call, nil, identity.Change{Entry: &identity.DisabledUser{Username: user.ID}, Deleted: true})
+	case !c.IsExternal && d.User(user.ID) == nil:
+		return nil, rejectMissing(user)
+	}
+	return nil, nil
+}
