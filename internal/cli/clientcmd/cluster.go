@@ -62,7 +62,7 @@ func helpTopics() []*cobra.Command {
   CAMUNDA_REST_ADDRESS          cluster address (default http://127.0.0.1:8080)
   CAMUNDA_DEFAULT_TENANT_ID     default tenant
   CAMUNDA_BASIC_AUTH_USERNAME, CAMUNDA_BASIC_AUTH_PASSWORD
-                                basic authentication
+                                basic authentication; the password can be an API token
   CAMUNDA_CLIENT_ID, CAMUNDA_CLIENT_SECRET, CAMUNDA_OAUTH_URL, CAMUNDA_TOKEN_AUDIENCE
                                 OAuth client credentials; CAMUNDA_OAUTH_CACHE_DIR caches tokens
   CAMUNDA_MTLS_CERT_PATH, CAMUNDA_MTLS_KEY_PATH, CAMUNDA_MTLS_CA_PATH

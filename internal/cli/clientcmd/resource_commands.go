@@ -35,7 +35,9 @@ func withResourceCommands(commands []commandSpec) []commandSpec {
 	}
 	for _, general := range crudVerbs {
 		for _, r := range resources {
-			if op := r.operation(general.operation); op != nil {
+			if general.verb == "create" && r.name == "api-token" {
+				add("create", createTokenCommand())
+			} else if op := r.operation(general.operation); op != nil {
 				add(general.verb, operationCommand(general.verb, r, op, nil, nil))
 			} else if search := r.operation("search"); general.verb == "get" && search != nil &&
 				hasField(search.Filter, r.keyField()) {
@@ -69,6 +71,8 @@ var (
 		"create":    "Create a resource",
 		"update":    "Update a resource",
 		"delete":    "Delete a resource",
+		"disable":   "Disable a user",
+		"enable":    "Enable a disabled user",
 		"correlate": "Correlate a message with an open subscription",
 		"activate":  "Activate jobs and print them",
 		"await":     "Start a process instance and wait for its result",

@@ -59,6 +59,11 @@ var resources = []resource{
 	{"mapping-rule", []string{"mr"}, "mappingRuleId=RULE name=NAME claimName=CLAIM claimValue=VALUE", ""},
 	{"authorization", []string{"auth"}, "authorizationKey=KEY ownerType=OWNER-TYPE ownerId=OWNER " +
 		"resourceType=RESOURCE-TYPE resourceId=RESOURCE permissionTypes=PERMISSIONS", ""},
+	{"api-token", []string{"token", "tokens"},
+		"tokenId=TOKEN name=NAME username=OWNER creationDate=CREATED expirationDate=EXPIRES", ""},
+	{"session", nil, "sessionId=SESSION username=USERNAME ipAddress=ADDRESS creationDate=CREATED", ""},
+	{"disabled-user", nil, "username=USERNAME disabledDate=DISABLED", ""},
+	{"user-sessions", nil, "", ""},
 	{"resource", nil, "resourceKey=KEY resourceId=ID version=VERSION resourceName=FILE tenantId=TENANT", ""},
 	{"wait-state", nil, "elementInstanceKey=KEY processInstanceKey=INSTANCE elementId=ELEMENT details=DETAILS", ""},
 	{"variable-name", nil, "name=NAME", ""},
@@ -134,6 +139,11 @@ var actions = []action{
 	{"unassign", "user-task", "unassignUserTask", nil, nil},
 	{"get", "form", "getUserTaskForm", nil, nil},
 	{"get", "start-form", "getStartProcessForm", nil, nil},
+	{"delete", "api-token", "revokeApiToken", nil, nil},
+	{"delete", "session", "endSession", nil, nil},
+	{"delete", "user-sessions", "endUserSessions", nil, nil},
+	{"disable", "user", "disableUser", nil, nil},
+	{"enable", "user", "enableUser", nil, nil},
 	{"delete", "process-definition", "deleteResource", nil, nil},
 	{"delete", "decision-requirements", "deleteResource", nil, nil},
 }
