@@ -33,5 +33,5 @@ export default defineConfig({
     chunkSizeWarningLimit: 1000,
     rolldownOptions: { checks: { moduleLevelDirective: false } },
   },
-  server: { proxy: { '/v2': server, '/console': server } },
+  server: { proxy: { '/v2': server, '/tutti/v1': server, '/console': server } },
 })

@@ -33,6 +33,7 @@ const Decisions = lazy(() => import('./pages/decisions'))
 const Models = lazy(() => import('./pages/modeler'))
 const EditModel = lazy(() => import('./pages/modeler/editor'))
 const Admin = lazy(() => import('./pages/admin'))
+const Account = lazy(() => import('./pages/admin/account'))
 const Batches = lazy(() => import('./pages/batch-operations'))
 const Batch = lazy(() => import('./pages/batch-operations/details'))
 const Evaluation = lazy(() => import('./pages/decisions/evaluation'))
@@ -86,6 +87,7 @@ function Pages() {
           {can('searchJobs') && <Route path="/workers" component={Workers} />}
           <Route path="/tasks/:key?" component={Tasks} />
           <Route path="/admin/:area?/:id?" component={Admin} />
+          <Route path="/account" component={Account} />
           {can('searchBatchOperations') && <Route path="/batches" component={Batches} />}
           {can('getBatchOperation') && <Route path="/batches/:key" component={Batch} />}
           <Route path="/models" component={Models} />

@@ -14,7 +14,7 @@ type Json<T> = T extends { content: { 'application/json': infer A } } ? A : neve
 export type BodyOf<O extends Operation> = operations[O] extends { requestBody?: infer B } ? Json<NonNullable<B>> : never
 // PathOf is the type of an operation's path parameters.
 type PathOf<O extends Operation> = operations[O] extends { parameters: { path: infer P } } ? P : never
-export type ResponseOf<O extends Operation> = operations[O] extends { responses: { 200: infer A } }
+export type ResponseOf<O extends Operation> = operations[O] extends { responses: { 200: infer A } | { 201: infer A } }
   ? Json<A>
   : undefined
 
@@ -53,7 +53,7 @@ export async function callApi<O extends Operation>(
   const isFormData = request.body instanceof FormData
   const search = request.query ? '?' + new URLSearchParams(request.query) : ''
   const response = await send(
-    base + path + search,
+    (path.startsWith('/tutti/v1/') ? '' : base) + path + search,
     {
       method,
       signal,

@@ -26,6 +26,7 @@ const navItems = (): { name: string; to: string; key: string; requiresAny: Opera
     key: 'a',
     requiresAny: [
       'searchUsers',
+      'searchDisabledUsers',
       'searchGroups',
       'searchRoles',
       'searchTenants',

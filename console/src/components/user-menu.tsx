@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { Link } from 'wouter'
 import { setLocalUsername, useCurrentUser } from '../api/current-user'
 import { serverInfo } from '../api/server-info'
 import { logOut } from '../api/session'
@@ -146,6 +147,11 @@ export function UserMenu() {
                 >
                   {t('Change password')}
                 </button>
+              )}
+              {serverInfo.hasConsoleRoutes && (
+                <Link className="btn" href="/account" onClick={() => setOpen(false)}>
+                  {t('Tokens and sessions')}
+                </Link>
               )}
               <button className="btn" onClick={() => void logOut()}>
                 {t('Log out')}

@@ -4,16 +4,20 @@ import { callApi } from '../../api/client'
 import { type ContainerType, useCatalog } from '../../api/identity'
 import { useApi } from '../../api/query'
 import { can } from '../../api/server-info'
+import { sessionUser } from '../../api/session'
 import { confirmAction } from '../../components/confirm'
 import { FormDialog } from '../../components/form-dialog'
 import { NewPasswordFields, readNewPassword } from '../../components/password-dialog'
 import { combineQueries, QueryStatus } from '../../components/query-status'
 import { capitalize } from '../../lib/format'
 import { AuthorizationList } from './authorization-list'
+import { disableUser, enableUser, useDisabledUsers } from './disabled-users'
 import { EntityDialog } from './entity-dialog'
 import { callEntityApi, type Entity, type EntityKind, memberTypes } from './entity-kinds'
 import { AdminSection } from './layout'
 import { Members, Memberships } from './memberships'
+import { SessionList } from './session-list'
+import { TokenList } from './token-list'
 
 // EntityDetails shows an entity with its members, memberships and authorizations.
 export function EntityDetails({ kind, id }: { kind: EntityKind; id: string }) {
@@ -22,6 +26,7 @@ export function EntityDetails({ kind, id }: { kind: EntityKind; id: string }) {
   const path = { [kind.id]: id } as { username: string }
   const query = useApi(kind.get, { path })
   const catalog = useCatalog()
+  const isDisabled = useDisabledUsers(kind.type === 'USER').data?.some((u) => u.username === id)
   const entity: Entity | undefined = query.data
   const status = <QueryStatus query={combineQueries(query, catalog)} subject={`the ${kind.singular}`} />
   if (!entity || !catalog.data) return <AdminSection title={id}>{status}</AdminSection>
@@ -43,6 +48,7 @@ export function EntityDetails({ kind, id }: { kind: EntityKind; id: string }) {
     <span className="pill">Built in</span>
   ) : (
     <>
+      {kind.type === 'USER' && isDisabled && <span className="pill error">Disabled</span>}
       {can(kind.update) && (
         <button className="btn" onClick={() => setDialog('edit')}>
           Edit
@@ -51,6 +57,11 @@ export function EntityDetails({ kind, id }: { kind: EntityKind; id: string }) {
       {can(kind.update) && kind.type === 'USER' && (
         <button className="btn" onClick={() => setDialog('password')}>
           Reset password
+        </button>
+      )}
+      {can('disableUser') && kind.type === 'USER' && id !== sessionUser() && (
+        <button className="btn" onClick={() => (isDisabled ? enableUser(id) : disableUser(id))}>
+          {isDisabled ? 'Enable' : 'Disable'}
         </button>
       )}
       {can(kind.remove) && (
@@ -72,6 +83,14 @@ export function EntityDetails({ kind, id }: { kind: EntityKind; id: string }) {
           <AuthorizationList filter={{ ownerType: kind.type, ownerId: id }} hidesOwner />
         </>
       )}
+      {kind.type === 'USER' && (
+        <>
+          <h2>API tokens</h2>
+          <TokenList username={id} />
+          <h2>Sessions</h2>
+          <SessionList username={id} />
+        </>
+      )}
       {dialog === 'edit' && <EntityDialog kind={kind} entity={entity} onClose={close} />}
       {dialog === 'password' && (
         <FormDialog
@@ -80,7 +99,10 @@ export function EntityDetails({ kind, id }: { kind: EntityKind; id: string }) {
           onClose={close}
           onSubmit={(values) => callApi('updateUser', { path, body: { password: readNewPassword(values) } })}
         >
-          <p>All sessions of this user end, and applications that use the old password lose access.</p>
+          <p>
+            All sessions of this user end, and applications that use the old password lose access. API tokens stay
+            valid.
+          </p>
           <NewPasswordFields />
         </FormDialog>
       )}

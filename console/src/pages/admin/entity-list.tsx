@@ -6,6 +6,7 @@ import { can } from '../../api/server-info'
 import { useFilter } from '../../api/use-filter'
 import { DataList } from '../../components/data-list'
 import { FilterBox } from '../../components/filter-box'
+import { useDisabledUsers } from './disabled-users'
 import { EntityDialog } from './entity-dialog'
 import { type Entity, type EntityKind, entityHref, textSearch } from './entity-kinds'
 import { AdminSection } from './layout'
@@ -25,6 +26,8 @@ export function EntityList({ kind }: { kind: EntityKind }) {
     filterError: state.error,
     sort: [{ field: kind.id, order: 'ASC' }],
   })
+  const disabled = useDisabledUsers(kind.type === 'USER').data
+  const isDisabled = (e: Entity) => disabled?.some((u) => u.username === e.username)
   const href = (e: Entity) => entityHref(kind.type, e[kind.id]!)!
   return (
     <AdminSection
@@ -52,7 +55,7 @@ export function EntityList({ kind }: { kind: EntityKind }) {
             className: 'truncate',
             cell: (e) => (
               <Link href={href(e)}>
-                <b>{e[kind.id]}</b>
+                <b>{e[kind.id]}</b> {isDisabled(e) && <span className="pill error">Disabled</span>}
               </Link>
             ),
           },

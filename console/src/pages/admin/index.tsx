@@ -10,13 +10,28 @@ import { AuditLog } from './audit-log'
 import { Authorizations } from './authorizations'
 import { Backups } from './backups'
 import { Cluster } from './cluster'
+import { DisabledUsers } from './disabled-users'
 import { EntityDetails } from './entity-details'
 import { entityKinds } from './entity-kinds'
 import { EntityList } from './entity-list'
 import { AdminSection } from './layout'
 import { Listeners } from './listeners'
+import { SessionList } from './session-list'
+import { TokenList } from './token-list'
 import { ClusterVariables } from './variables'
 import './admin.css'
+
+const Tokens = () => (
+  <AdminSection title="API tokens">
+    <TokenList />
+  </AdminSection>
+)
+
+const Sessions = () => (
+  <AdminSection title="Sessions">
+    <SessionList />
+  </AdminSection>
+)
 
 // sections lists the admin pages other than entity lists, with the operation that each requires.
 const sections: { path: string; name: string; operation: Operation; page: () => ReactNode; showsCount?: boolean }[] = [
@@ -27,6 +42,10 @@ const sections: { path: string; name: string; operation: Operation; page: () => 
     page: Authorizations,
     showsCount: true,
   },
+  // Every user can search their own tokens and sessions, so these pages require the permission to read users instead.
+  { path: 'tokens', name: 'API tokens', operation: 'searchDisabledUsers', page: Tokens },
+  { path: 'sessions', name: 'Sessions', operation: 'searchDisabledUsers', page: Sessions },
+  { path: 'disabled-users', name: 'Disabled users', operation: 'searchDisabledUsers', page: DisabledUsers },
   {
     path: 'variables',
     name: 'Cluster variables',

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
+import { can } from '../../api/server-info'
+import { sessionUser } from '../../api/session'
 import { usePageTitle } from '../../lib/page-title'
 
 interface AdminSectionProps {
@@ -32,6 +34,9 @@ export const OptionalLink = ({ href, children }: { href?: string | false | null;
   ) : (
     children
   )
+
+// canManageCredentials reports whether the user may change the tokens and sessions of username, or of other users.
+export const canManageCredentials = (username?: string) => username === sessionUser() || can('disableUser')
 
 // RowActions shows the buttons of the actions that are given. name identifies the row for screen readers.
 export const RowActions = ({
