@@ -18,11 +18,11 @@ type APIToken struct {
 	Digest   []byte // SHA-256 of the token's text
 	Name     string
 	Username string // the owner
-	// IsExternal reports that the owner is a user of an identity provider. A local user of the same name may be
-	// another person.
-	IsExternal bool
-	CreatedAt  int64 // Unix milliseconds of system time
-	ExpiresAt  int64
+	// Issuer is the identity provider of the owner, or empty for a local user. A user of the same name from elsewhere
+	// may be another person.
+	Issuer    string
+	CreatedAt int64 // Unix milliseconds of system time
+	ExpiresAt int64
 
 	// Scopes and Tenants restrict the owner's permissions and tenants. An empty list restricts nothing.
 	Scopes  []Scope
@@ -44,7 +44,7 @@ func (t *APIToken) Fields(c *codec.Codec) {
 	c.Bytes(&t.Digest)
 	c.String(&t.Name)
 	c.String(&t.Username)
-	c.Bool(&t.IsExternal)
+	c.String(&t.Issuer)
 	c.Int64(&t.CreatedAt)
 	c.Int64(&t.ExpiresAt)
 	codec.Slice(c, &t.Scopes, func(c *codec.Codec, s *Scope) { c.Nested(s.fields) })

@@ -27,7 +27,7 @@ func (c *CreateAPIToken) Execute(tx *engine.Tx, call engine.Call) (any, *engine.
 	d, token := tx.Globals.Directory(), &c.Token
 	owner := identity.Ref{Type: identity.TypeUser, ID: token.Username}
 	switch {
-	case !token.IsExternal && d.User(owner.ID) == nil:
+	case token.Issuer == "" && d.User(owner.ID) == nil:
 		return nil, rejectMissing(owner)
 	case d.IsDisabled(owner):
 		return nil, engine.Reject(engine.InvalidState, "The user '%s' is disabled. Enable the user first.", owner.ID)
@@ -71,7 +71,7 @@ func checkToken(d *identity.Directory, token *identity.APIToken, creator *identi
 	}
 	owner := d.Profile(identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: token.Username}})
 	hint := ""
-	if token.IsExternal {
+	if token.Issuer != "" {
 		hint = " without claims: assign it to the user in Tutti, not through the identity provider's groups or a mapping rule"
 	}
 	grants := d.EffectiveGrants(owner)

@@ -63,12 +63,12 @@ func (at apiTokens) create(
 		return nil, invalidField("tenantIds", "must be omitted because multi-tenancy is disabled")
 	}
 	token := identity.APIToken{
-		Name:       in.Body.Name,
-		Username:   in.Body.Username.Or(caller.ID),
-		IsExternal: at.api.options.Provider != nil,
-		CreatedAt:  now.UnixMilli(),
-		ExpiresAt:  expiration.UnixMilli(),
-		Tenants:    slices.Compact(slices.Sorted(slices.Values(in.Body.TenantIDs))),
+		Name:      in.Body.Name,
+		Username:  in.Body.Username.Or(caller.ID),
+		Issuer:    at.issuer(),
+		CreatedAt: now.UnixMilli(),
+		ExpiresAt: expiration.UnixMilli(),
+		Tenants:   slices.Compact(slices.Sorted(slices.Values(in.Body.TenantIDs))),
 	}
 	for _, p := range in.Body.Permissions {
 		token.Scopes = append(token.Scopes, identity.Scope{
@@ -123,8 +123,8 @@ func (at apiTokens) authenticate(text string) (principal identity.Principal, _ *
 	switch {
 	case token == nil || !token.Matches(text):
 		return principal, at.api.unauthorized("the API token is unknown or was revoked")
-	case token.IsExternal != (provider != nil):
-		return principal, at.api.unauthorized("the API token was created under another authentication method")
+	case token.Issuer != at.issuer():
+		return principal, at.api.unauthorized("the API token was created under another authentication method or provider")
 	}
 	if problem := at.checkExpiry(token); problem != nil {
 		return principal, problem
@@ -134,6 +134,14 @@ func (at apiTokens) authenticate(text string) (principal identity.Principal, _ *
 		principal.Groups = &[]string{} // the owner's groups come only from claims, which an API token does not have
 	}
 	return principal, nil
+}
+
+// issuer returns the issuer of the identity provider, or "" with password authentication.
+func (at apiTokens) issuer() string {
+	if provider := at.api.options.Provider; provider != nil {
+		return provider.Config().Issuer
+	}
+	return ""
 }
 
 // checkExpiry returns a problem if a token has expired. token may be nil.

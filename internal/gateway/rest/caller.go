@@ -114,18 +114,14 @@ func (a *API) principalFromSession(ctx context.Context) (principal identity.Prin
 		return principal, nil, nil // there is no session, or it was created under another authentication method
 	}
 	// A long request can outlive its session.
-	switch s = a.cluster.Directory().Session(s.ID); {
-	case s == nil || isPastMaxAge(s, time.Now()):
+	if s = a.cluster.Directory().Session(s.ID); s == nil {
 		return principal, nil, a.unauthorized("the session has ended: log in again")
-	case a.options.Provider != nil:
-		claims := s.Claims()
-		if claims["iss"] != a.options.Provider.Config().Issuer {
-			return principal, nil, a.unauthorized("the session has ended because the identity provider changed: log in again")
-		}
-		return a.principalFromClaims(claims, true)
 	}
-	if a.cluster.Directory().HasOldPassword(s) {
-		return principal, nil, a.unauthorized("the session has ended because the password was changed: log in again")
+	if reason := sessionEndReason(a, s); reason != "" {
+		return principal, nil, a.unauthorized("the session has ended because " + reason + ": log in again")
+	}
+	if s.IsExternal() {
+		return a.principalFromClaims(s.Claims(), true)
 	}
 	return identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: s.Username}}, nil, nil
 }

@@ -24,6 +24,19 @@ func (ih identityHandlers) registerSessions(h *contract.Handlers) {
 	}
 }
 
+// sessionEndReason explains why a stored session is no longer valid, or returns "" if it is.
+func sessionEndReason(a *API, s *identity.Session) string {
+	switch provider := a.options.Provider; {
+	case isPastMaxAge(s, time.Now()):
+		return "it has reached its maximum age"
+	case s.IsExternal() != (provider != nil) || provider != nil && s.Claims()["iss"] != provider.Config().Issuer:
+		return "the identity provider changed"
+	case a.cluster.Directory().HasOldPassword(s):
+		return "the password was changed"
+	}
+	return ""
+}
+
 var sessionFields = search.ListFields[*identity.Session]{
 	"username":     func(s *identity.Session) string { return s.Username },
 	"ipAddress":    func(s *identity.Session) string { return s.Address },
@@ -33,12 +46,11 @@ var sessionFields = search.ListFields[*identity.Session]{
 func (ih identityHandlers) searchSessions(
 	ctx context.Context, in *contract.SearchSessionsInput,
 ) (*contract.SessionSearchResult, error) {
-	d, now := ih.api.cluster.Directory(), time.Now()
+	d := ih.api.cluster.Directory()
 	current, _ := ctx.Value(sessionKey{}).(*identity.Session)
 	valid := func(yield func(*identity.Session) bool) {
 		for s := range d.Sessions() {
-			if s.IsExternal() == (ih.api.options.Provider != nil) && !isPastMaxAge(s, now) && !d.HasOldPassword(s) &&
-				!yield(s) {
+			if sessionEndReason(ih.api, s) == "" && !yield(s) {
 				return
 			}
 		}
