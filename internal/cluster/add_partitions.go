@@ -7,10 +7,11 @@ import (
 
 	"github.com/tutti-io/tutti/internal/cluster/database"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // MaxPartitions is the highest number of partitions.
-const MaxPartitions = 1024
+const MaxPartitions = journal.MaxPartitions
 
 // AddPartitions grows a cluster on a database to total partitions and waits until they accept instances. Correlation
 // keys and business ids stay on the existing partitions. After an error, another call continues the work.

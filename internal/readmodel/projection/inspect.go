@@ -37,6 +37,9 @@ func Inspect(ctx context.Context, dir string) (_ *Summary, err error) {
 		return nil, err
 	}
 	defer conn.Close()
+	if err := sqlite.CheckSchema(ctx, conn); err != nil {
+		return nil, err
+	}
 	if err := sqlite.CheckPagesAndIndexes(ctx, conn); err != nil {
 		return nil, err
 	}

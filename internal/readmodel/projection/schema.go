@@ -155,7 +155,7 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 		for _, i := range t.indexes {
 			name := t.Table + "_" + i.name
 			if s.Indexes[name] != "" && s.Indexes[name] != i.ddl(t.Table) {
-				do("DROP INDEX %s", name)
+				statements = append(statements, sqlite.DropIndex(name))
 			}
 			if s.Indexes[name] != i.ddl(t.Table) {
 				do("%s", i.ddl(t.Table))
@@ -181,7 +181,7 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	}
 	for name, ddl := range s.Indexes { // indexes that no entity declares
 		if !strings.Contains(createBaseTables, ddl+";") {
-			do("DROP INDEX %s", name)
+			statements = append(statements, sqlite.DropIndex(name))
 		}
 	}
 	statements = append(statements, s.ReplaceStatistics(statistics)...)

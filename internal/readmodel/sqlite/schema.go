@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,6 +18,24 @@ func ReadVersion(ctx context.Context, db Querier) (version int, err error) {
 // SetVersion returns the statement that stores the schema version.
 func SetVersion(version int) string { return fmt.Sprintf("PRAGMA user_version = %d", version) }
 
+// CheckSchema rejects a database with a view or trigger, whose statements would run as part of Tutti's own. IsCorrupt
+// is true for the error.
+func CheckSchema(ctx context.Context, db Querier) error {
+	var kind, name string
+	err := db.QueryRowContext(ctx, "SELECT type, name FROM sqlite_schema WHERE type NOT IN ('table', 'index')").
+		Scan(&kind, &name)
+	switch {
+	case errors.Is(err, sql.ErrNoRows):
+		return nil
+	case err != nil:
+		return err
+	}
+	return fmt.Errorf("%w: expected only tables and indexes, found the %s %q", errCheckFailed, kind, name)
+}
+
+// DropIndex returns the statement that drops an index. The name may come from an untrusted file.
+func DropIndex(name string) string { return `DROP INDEX "` + strings.ReplaceAll(name, `"`, `""`) + `"` }
+
 // Schema describes the tables and indexes that exist in a database.
 type Schema struct {
 	Columns    map[string][]string // column names by table
@@ -24,8 +43,11 @@ type Schema struct {
 	statistics map[string]string   // rows of sqlite_stat1 by index name
 }
 
-// ReadSchema reads the database's catalog.
+// ReadSchema checks and reads the database's catalog.
 func ReadSchema(ctx context.Context, conn *sql.Conn) (*Schema, error) {
+	if err := CheckSchema(ctx, conn); err != nil {
+		return nil, err
+	}
 	s := &Schema{map[string][]string{}, map[string]string{}, map[string]string{}}
 	err := forEachPair(ctx, conn, `SELECT t.name, c.name FROM sqlite_schema t CROSS JOIN pragma_table_info(t.name) c
 		WHERE t.type = 'table' ORDER BY t.name, c.cid`,

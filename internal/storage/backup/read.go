@@ -14,6 +14,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/storage/disk"
@@ -21,6 +22,10 @@ import (
 
 // ErrInvalid is wrapped by errors from Check and Unpack that are caused by the archive's content.
 var ErrInvalid = errors.New("invalid backup")
+
+// StoreFiles lists the entries at the top level of a data directory that a restore takes from an archive. Any other
+// entry could replace a file of the host, or change how the server or SQLite treats the data.
+var StoreFiles = []string{"journal", "read.db", "read.db-wal", "read.db-shm", "documents", ManifestFile, SumsFile}
 
 // Summary describes an archive that was read.
 type Summary struct {
@@ -36,10 +41,11 @@ func invalidf(format string, args ...any) error {
 
 // Check reads and verifies a backup, which may be gzip-compressed.
 func Check(r io.Reader) (Summary, error) {
-	return read(r, func(string, io.Reader) error { return nil })
+	return read(r, func(string, int64, io.Reader) error { return nil })
 }
 
-// Unpack extracts a backup into an empty directory and syncs it. After an error the directory may hold partial data.
+// Unpack extracts the StoreFiles of a backup into an empty directory and syncs it. It fails before the disk is nearly
+// full, because a running server may use it. After an error the directory may hold partial data.
 func Unpack(r io.Reader, dir string) (Summary, error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -47,7 +53,13 @@ func Unpack(r io.Reader, dir string) (Summary, error) {
 	}
 	defer root.Close()
 	subdirs := map[string]bool{".": true}
-	c, err := read(r, func(name string, content io.Reader) error {
+	c, err := read(r, func(name string, size int64, content io.Reader) error {
+		if first, _, _ := strings.Cut(name, "/"); !slices.Contains(StoreFiles, first) {
+			return nil
+		}
+		if spare := disk.Spare(dir); uint64(size) > spare {
+			return fmt.Errorf("it needs %d MiB, but the disk has %d MiB to spare: free some space", size>>20+1, spare>>20)
+		}
 		subdir := path.Dir(name)
 		if !subdirs[subdir] {
 			if err := root.MkdirAll(filepath.FromSlash(subdir), 0o700); err != nil {
@@ -79,13 +91,13 @@ func writeFile(root *os.Root, name string, content io.Reader) error {
 type reader struct {
 	Summary
 	from    *eofReader
-	put     func(name string, content io.Reader) error
+	put     func(name string, size int64, content io.Reader) error
 	sums    map[string][sha256.Size]byte // computed checksums, by file name
 	missing map[string]bool              // required top-level entries not seen yet
 }
 
 // read calls put for each file of a backup and then verifies the checksums. put need not consume the content.
-func read(from io.Reader, put func(name string, content io.Reader) error) (Summary, error) {
+func read(from io.Reader, put func(name string, size int64, content io.Reader) error) (Summary, error) {
 	plain, err := decompress(from)
 	if err != nil {
 		return Summary{}, err
@@ -196,7 +208,7 @@ func (r *reader) readEntry(header *tar.Header, content io.Reader) error {
 		r.Files++
 		r.Bytes += header.Size
 	}
-	if err := r.put(name, content); err != nil {
+	if err := r.put(name, header.Size, content); err != nil {
 		return fileError(name, err)
 	}
 	if _, err := io.Copy(io.Discard, content); err != nil { // hash the bytes that put did not read

@@ -28,8 +28,7 @@ const (
 func IncomingDir(dir string) string { return filepath.Join(dir, "restore-incoming") }
 
 // storeFiles lists the files and directories that a purge or restore replaces.
-var storeFiles = []string{"journal", "read.db", "read.db-wal", "read.db-shm", "documents", formatFile,
-	backup.ManifestFile, backup.SumsFile}
+var storeFiles = append([]string{formatFile}, backup.StoreFiles...)
 
 // ArchiveDir returns the directory that keeps the data which a restore replaced. It is a valid data directory.
 func ArchiveDir(dir string, restore Change) string {

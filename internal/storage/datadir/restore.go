@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/storage/backup"
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
@@ -51,10 +52,24 @@ func Restore(ctx context.Context, from io.Reader, dir string) (done RestoreResul
 	if done.Backup, err = backup.Unpack(contextReader{ctx, from}, staging); err != nil {
 		return done, err
 	}
-	if done.Report, err = inspect(ctx, staging); err != nil {
+	if done.Report, err = inspect(ctx, staging); err == nil {
+		err = checkReadModelFormat(ctx, staging)
+	}
+	if err != nil {
 		return done, fmt.Errorf("the backup was unpacked, but its data cannot be used: %w", err)
 	}
 	return done, moveIntoPlace(staging, dir)
+}
+
+// checkReadModelFormat rejects a read model of a newer version. An online restore would otherwise replace the data with
+// some that the server cannot open.
+func checkReadModelFormat(ctx context.Context, dir string) error {
+	format, err := projection.FormatOf(ctx, dir)
+	if err == nil && format > projection.Format {
+		return fmt.Errorf("the read model has format %d, but this version reads formats up to %d: restore it with the "+
+			"newer version that wrote it", format, projection.Format)
+	}
+	return err
 }
 
 // ensureEmpty creates dir if necessary and removes the remains of an interrupted restore. It fails if dir has other

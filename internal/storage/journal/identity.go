@@ -20,6 +20,9 @@ const (
 	oldestFormat = 6
 )
 
+// MaxPartitions is the highest number of partitions.
+const MaxPartitions = 1024
+
 // Identity ties a journal to its read model. The cluster id is generated with the store and changes after a restore.
 type Identity struct {
 	Cluster         string // 32 random hex digits, also stored in the read model

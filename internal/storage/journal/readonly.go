@@ -44,9 +44,13 @@ func (j *Journal) ReadIdentity() (id Identity, version int, err error) {
 	if len(v) < 24 {
 		return id, 0, nil
 	}
+	version = int(binary.BigEndian.Uint32(v[4:]))
+	if version <= Format && version >= oldestFormat && (id.Partitions < 1 || id.Partitions > MaxPartitions) {
+		return Identity{}, 0, fmt.Errorf("it is corrupt: expected 1 to %d partitions, found %d", MaxPartitions, id.Partitions)
+	}
 	former, err := j.get(previousIDKey)
 	id.Cluster, id.PreviousCluster = hex.EncodeToString(v[8:]), hex.EncodeToString(former)
-	return id, int(binary.BigEndian.Uint32(v[4:])), err
+	return id, version, err
 }
 
 // CheckFormat returns an error if this version cannot read the given storage format.
