@@ -20,8 +20,9 @@ import (
 // backupPartBytes allows archives of 312 GiB in S3, which accepts 10,000 parts.
 const backupPartBytes = 32 << 20
 
-// OpenBackupStore opens a location such as s3://BUCKET/PREFIX for the tutti binary. It is not a stable API.
-func OpenBackupStore(location *url.URL) (backup.Store, error) {
+// OpenBackupStore opens a location such as s3://BUCKET/PREFIX for the tutti binary. It refuses a location
+// inside one of the document stores, which are given by name. It is not a stable API.
+func OpenBackupStore(location *url.URL, documentStores map[string]Config) (backup.Store, error) {
 	query := location.Query()
 	c := Config{
 		Kind:       map[string]string{"s3": S3, "gs": GCS, "azblob": Azure}[location.Scheme],
@@ -43,11 +44,22 @@ func OpenBackupStore(location *url.URL) (backup.Store, error) {
 	case c.Kind == S3:
 		c.Endpoint = cmp.Or(c.Endpoint, os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL"))
 	}
+	for name, documents := range documentStores {
+		if documents.contains(c) {
+			return nil, fmt.Errorf("the backup location is inside the document store '%s', where an upload could add a "+
+				"backup: use a bucket with another name, or a path outside the store's prefix", name)
+		}
+	}
 	opened, err := c.Open(nil)
 	if err != nil {
 		return nil, fmt.Errorf("the backup location: %w", err)
 	}
 	return backupStore{opened.(*store)}, nil
+}
+
+// contains reports whether c may include the objects of other. It ignores endpoints, because a server can have several.
+func (c Config) contains(other Config) bool {
+	return c.Kind == other.Kind && c.Bucket == other.Bucket && strings.HasPrefix(other.folder(), c.folder())
 }
 
 // backupStore implements backup.Store.

@@ -58,9 +58,7 @@ func (c Config) Open(now func() int64) (document.Remote, error) {
 	if c.Bucket == "" {
 		return nil, errors.New("expected a bucket name, found none")
 	}
-	if c.Prefix != "" && !strings.HasSuffix(c.Prefix, "/") {
-		c.Prefix += "/"
-	}
+	c.Prefix = c.folder()
 	if c.Endpoint = strings.TrimSuffix(c.Endpoint, "/"); c.Endpoint != "" {
 		u, err := url.Parse(c.Endpoint)
 		if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || u.User != nil || u.RawQuery != "" {
@@ -76,6 +74,14 @@ func (c Config) Open(now func() int64) (document.Remote, error) {
 		return nil, err
 	}
 	return &store{config: c, provider: p, bucket: bucket, now: now}, nil
+}
+
+// folder returns the prefix with a trailing slash, or "".
+func (c Config) folder() string {
+	if c.Prefix == "" || strings.HasSuffix(c.Prefix, "/") {
+		return c.Prefix
+	}
+	return c.Prefix + "/"
 }
 
 // configureTransport makes requests to an unresponsive server fail, and returns content exactly as it was stored.

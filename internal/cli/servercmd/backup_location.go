@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/storage/backup"
 	"github.com/tutti-io/tutti/objectstore"
 )
@@ -18,7 +19,10 @@ import (
 func isBucketURL(location string) bool { return strings.Contains(location, "://") }
 
 // openBucket opens the location that a URL names. With isFile, it returns the last path segment as the file's name.
-func openBucket(location string, isFile bool) (_ backup.Store, name string, _ error) {
+// The location must be outside the given document stores.
+func openBucket(
+	location string, isFile bool, documentStores map[string]config.DocumentStore,
+) (_ backup.Store, name string, _ error) {
 	u, err := url.Parse(location)
 	if err != nil {
 		return nil, "", errors.New("invalid backup URL: expected one such as s3://BUCKET/PATH")
@@ -28,14 +32,18 @@ func openBucket(location string, isFile bool) (_ backup.Store, name string, _ er
 			return nil, "", errors.New("expected the URL of a file, such as s3://BUCKET/backup.tar")
 		}
 	}
-	store, err := objectstore.OpenBackupStore(u)
+	buckets := map[string]objectstore.Config{}
+	for storeName, c := range documentStores {
+		buckets[storeName] = objectstore.Config(c)
+	}
+	store, err := objectstore.OpenBackupStore(u, buckets)
 	return store, name, err
 }
 
 // locateBackup returns the store and name of a file path or URL.
 func locateBackup(location string) (_ backup.Store, name string, _ error) {
 	if isBucketURL(location) {
-		return openBucket(location, true)
+		return openBucket(location, true, nil)
 	}
 	return backup.DirStore(filepath.Dir(location)), filepath.Base(location), nil
 }

@@ -42,7 +42,7 @@ func (s *server) openBackupStore(build management.Build) error {
 	}
 	switch {
 	case isBucketURL(dir):
-		o.Bucket, _, err = openBucket(dir, false)
+		o.Bucket, _, err = openBucket(dir, false, s.cfg.DocumentStores)
 	case isInsideDir(s.cfg.Data, dir):
 		err = fmt.Errorf("backup directory %s is inside the data directory and would be lost with it: use another disk", dir)
 	default:

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/config"
+	"github.com/tutti-io/tutti/internal/s3test"
 )
 
 func TestBackupRestoreRoundTrip(t *testing.T) {
@@ -122,6 +123,32 @@ func TestInvalidBackupSettingsFailStartup(t *testing.T) {
 			"off"}, args...)
 		if _, err := run(t, t.Context(), args...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: want an error containing %q, got %v", args, want, err)
+		}
+	}
+}
+
+// Whoever may upload a document could otherwise add a backup, which a restore would select as the newest.
+func TestBackupsInsideADocumentStoreFailStartup(t *testing.T) {
+	endpoint := s3test.New(t).URL
+	t.Setenv("AWS_ACCESS_KEY_ID", "key")
+	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
+	for _, c := range []struct {
+		bucket, prefix, path string
+		isRefused            bool
+	}{
+		{s3test.Bucket, "", "", true}, {s3test.Bucket, "", "/backups", true}, {s3test.Bucket, "a", "/a/", true},
+		{s3test.Bucket, "a/", "/a/b", true}, {s3test.Bucket, "a", "/ab", false}, {s3test.Bucket, "a", "", false},
+		{"other", "", "", false},
+	} {
+		s := &server{cfg: config.Default()}
+		s.cfg.BackupDir = "s3://" + s3test.Bucket + c.path + "?endpoint=" + endpoint
+		s.cfg.DocumentStores = map[string]config.DocumentStore{"files": {Kind: "aws", Bucket: c.bucket, Prefix: c.prefix}}
+		err := s.openBackupStore(testBuild)
+		if err == nil {
+			s.backups.Close()
+		}
+		if (err != nil) != c.isRefused || err != nil && !strings.Contains(err.Error(), "document store 'files'") {
+			t.Errorf("%+v: %v", c, err)
 		}
 	}
 }

@@ -232,7 +232,7 @@ func TestDatabaseGrowsAndRestoresOnlineFromBucket(t *testing.T) {
 	a.expect("GET /v2/backups/runtime/2", "", 200, "COMPLETED", `"partitionId":4`)
 	expectOutput(t, "Backup saved", "backup", bucket+"/manual.tar", node)
 	expectOutput(t, "4 partitions", "restore", bucket+"/manual.tar", "--data", t.TempDir())
-	store, _, err := openBucket(bucket, false)
+	store, _, err := openBucket(bucket, false, nil)
 	if err == nil {
 		err = store.Write(t.Context(), "backup-2.tar", func(w io.Writer) error { return json.NewEncoder(w).Encode(0) })
 	}
