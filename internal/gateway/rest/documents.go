@@ -64,6 +64,11 @@ func (dh documentHandlers) createDocumentLink(
 		return nil, problemf(http.StatusForbidden, TitleForbidden,
 			"the store '%s' does not support links; download the document with getDocument", documents.Name)
 	}
+	// A link outlives its document, and would read the next one with the same id, whichever tenant uploads it.
+	if all, _ := dh.requestTenants(ctx); !all && f.HasChosenID {
+		return nil, problemf(http.StatusForbidden, TitleForbidden, "with multi-tenancy, only documents with a generated "+
+			"id have links; download '%s' with getDocument, or upload it without documentId", in.DocumentID)
+	}
 	address, until, err := documents.Link(ctx, &f.Document, time.Duration(in.Body.TimeToLive)*time.Millisecond)
 	if err != nil {
 		return nil, documentProblem(err, in.DocumentID)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/s3test"
 	docstore "github.com/tutti-io/tutti/internal/storage/document"
@@ -106,4 +107,23 @@ func (b *abortingWriter) Write(content []byte) (int, error) {
 	}
 	b.written = true
 	return b.ResponseWriter.Write(content)
+}
+
+// A link names only the object. If its id could be chosen, the link would also read a later document of another tenant.
+func TestTenantsGetLinksOnlyToGeneratedIDs(t *testing.T) {
+	s := open(t, cluster.Options{
+		Checks:         identity.Checks{Authorizations: true, Tenants: true},
+		DocumentStore:  "files",
+		DocumentStores: map[string]docstore.RemoteConfig{"files": bucketOptions(s3test.New(t))},
+	}, APIOptions{Protected: true, Tenants: true})
+	s.as("").runScript(`POST /setup/user {"username":"ada","password":"secret"} -> 201`)
+	eve, links := s.addEve().as("eve"), "/links?contentHash="+hello
+	for _, id := range []string{"invoice-1001", "6ba7b810-9dad-41d1-80b4-00c04fd430c8"} {
+		s.expect(eve.upload("/documents?documentId="+id, "file=a.txt: hello"), 201)
+		s.expect(eve.send("POST", "/documents/"+id+links, ""), 403, "without documentId")
+	}
+	single, batch := eve.upload("/documents", "file=a.txt: hello"), eve.upload("/documents/batch", "files=a.txt: hello")
+	for _, id := range []string{single.text("documentId"), batch.text("createdDocuments", 0, "documentId")} {
+		s.expect(eve.send("POST", "/documents/"+id+links, ""), 201)
+	}
 }

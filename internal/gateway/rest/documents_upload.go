@@ -40,6 +40,8 @@ type uploadForm struct {
 	files    []uploadedFile
 	metadata []contract.DocumentMetadata
 	tenants  []string // of all its documents
+
+	hasChosenID bool
 }
 
 func (u *uploadForm) discard() {
@@ -72,6 +74,7 @@ func (dh documentHandlers) createDocument(
 		return nil, err
 	}
 	defer u.discard()
+	u.hasChosenID = given
 	d, err := dh.storeDocument(ctx, documents, id, u, 0)
 	if err != nil {
 		return nil, err
@@ -272,6 +275,7 @@ func (dh documentHandlers) storeDocument(
 		ProcessInstanceKey:  int64(m.ProcessInstanceKey.Value()),
 		CustomProperties:    json.RawMessage(m.CustomProperties),
 		Tenants:             u.tenants,
+		HasChosenID:         u.hasChosenID,
 	}
 	if _, _, err := mime.ParseMediaType(metadata.ContentType); metadata.ContentType != "" && err != nil {
 		return nil, invalidField("contentType", "must be a media type such as application/pdf, found '"+metadata.ContentType+

@@ -38,6 +38,7 @@ type Document struct {
 	ProcessInstanceKey  int64           `json:"processInstanceKey,omitzero"`
 	CustomProperties    json.RawMessage `json:"customProperties,omitzero"` // an object
 	Tenants             []string        `json:"tenants,omitempty"`         // its owners; none means the default tenant
+	HasChosenID         bool            `json:"chosenId,omitzero"`         // the uploader set the id
 	Upload              string          `json:"upload,omitzero"`           // lets a bucket recognize a retried upload
 }
 
