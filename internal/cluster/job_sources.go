@@ -155,7 +155,7 @@ type activationRequest struct {
 func activateOnNode(
 	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, node *peer,
 ) (*engine.Activated, error) {
-	request := activationRequest{caller.Principal, node.m.c.opts.Checks, cmd}
+	request := activationRequest{wirePrincipal(caller.Principal), node.m.c.opts.Checks, cmd}
 	response, err := callActivate.sendWithinLease(context.WithoutCancel(ctx), node, request)
 	if err != nil {
 		return nil, partition.ErrStopped

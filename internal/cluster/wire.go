@@ -37,6 +37,15 @@ func must[M any](mode M, err error) M {
 	return mode
 }
 
+// wirePrincipal keeps a token without groups apart from a caller whose groups are in the directory. CBOR encodes a nil
+// pointer and a pointer to a nil slice alike.
+func wirePrincipal(p identity.Principal) identity.Principal {
+	if p.Groups != nil && *p.Groups == nil {
+		p.Groups = &[]string{}
+	}
+	return p
+}
+
 // commandRequest is the wire form of a partitionRequest.
 type commandRequest struct {
 	Partition int32
@@ -48,7 +57,7 @@ type commandRequest struct {
 }
 
 func encodeRequest(number int32, r partitionRequest) (request commandRequest, err error) {
-	request = commandRequest{Partition: number, Caller: r.caller.Principal, Awaited: r.awaited}
+	request = commandRequest{Partition: number, Caller: wirePrincipal(r.caller.Principal), Awaited: r.awaited}
 	if r.command != nil {
 		request.Name, request.Command, err = encodeValue(commandTypes, r.command)
 	}

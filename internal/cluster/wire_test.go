@@ -4,6 +4,8 @@ import (
 	"reflect"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
@@ -46,6 +48,18 @@ func TestForwardedTypesKeepAllFields(t *testing.T) {
 	for _, types := range []map[string]reflect.Type{commandTypes, responseTypes} {
 		for name, of := range types {
 			check(name, of)
+		}
+	}
+}
+
+// Nil groups mean that the receiver looks them up, which would grant groups that the caller's token does not have.
+func TestForwardedCallerWithoutGroupsGetsNone(t *testing.T) {
+	for _, groups := range []*[]string{nil, new([]string)} {
+		sent := must(encodeRequest(1, partitionRequest{caller: engine.Caller{Principal: identity.Principal{Groups: groups}}}))
+		var received commandRequest
+		err := wireDecoder.Unmarshal(must(wireEncoder.Marshal(sent)), &received)
+		if err != nil || (received.Caller.Groups == nil) != (groups == nil) {
+			t.Errorf("sent the groups %v, received %v, %v", groups, received.Caller.Groups, err)
 		}
 	}
 }
