@@ -3,12 +3,15 @@
 package servercmd
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/postgres/pgtest"
+	"github.com/tutti-io/tutti/internal/s3test"
 )
 
 func TestClusterCommandTransfersLeadership(t *testing.T) {
@@ -40,4 +43,30 @@ func TestClusterCommandTransfersLeadership(t *testing.T) {
 		alone.managementListener.Addr().String()); err != nil || !strings.Contains(out, "single-node") {
 		t.Errorf("%q, %v", out, err)
 	}
+}
+
+// The node cannot know whether the caller's access was revoked, and a bucket would still serve it.
+func TestNodeWithoutItsDatabaseAcceptsNoCredentials(t *testing.T) {
+	database, bucket := pgtest.URL(t), s3test.New(t)
+	o := startOperated(t, func(c *config.Config) {
+		c.Database, c.Data, c.Partitions, c.Auth, c.Admin = database, t.TempDir(), 1, config.On, "demo:demo"
+		c.DocumentStore, c.DocumentStores = "files", map[string]config.DocumentStore{"files": {
+			Kind: "aws", Bucket: s3test.Bucket, Endpoint: bucket.URL, AccessKey: "key", SecretKey: "secret",
+		}}
+	})
+	o.upload("/v2/documents?documentId=a", "file", "hello", 201)
+	download := fmt.Sprintf("GET /v2/documents/a?contentHash=%x", sha256.Sum256([]byte("hello")))
+	o.expect(download, "", 200, "hello")
+
+	conn := connect(t, database)
+	execute := func(statement string) {
+		if _, err := conn.Exec(t.Context(), statement); err != nil {
+			t.Fatal(err)
+		}
+	}
+	execute("ALTER FUNCTION tutti.check_session RENAME TO unavailable") // fails all statements of the node
+	// The node accepts credentials until its lease has expired.
+	o.repeatUntil(download, "", "cannot verify the caller")
+	execute("ALTER FUNCTION tutti.unavailable RENAME TO check_session")
+	o.repeatUntil(download, "", "hello")
 }

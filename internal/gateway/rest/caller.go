@@ -15,6 +15,9 @@ import (
 // identify returns the caller of a request. With authentication off, credentials that cannot be verified make the
 // caller anonymous, because tools such as c8ctl send default credentials to every server.
 func (a *API) identify(r *http.Request) (identity.Principal, identity.Claims, *Problem) {
+	if problem := awaitRevocations(a, r); problem != nil {
+		return identity.Principal{}, nil, problem
+	}
 	principal, claims, problem := a.verifyCaller(r)
 	if problem == nil {
 		problem = identityHandlers{a}.rejectDisabled(principal)
@@ -23,6 +26,23 @@ func (a *API) identify(r *http.Request) (identity.Principal, identity.Claims, *P
 		return identity.Principal{}, nil, nil
 	}
 	return principal, claims, problem
+}
+
+// awaitRevocations rejects a request with credentials if this node may have missed a revocation and cannot catch up.
+// Some operations, such as those on buckets, would succeed without the database.
+func awaitRevocations(a *API, r *http.Request) *Problem {
+	hasCredentials := r.Header.Get("Authorization") != "" || r.Context().Value(sessionKey{}) != nil
+	if !a.options.Protected || !hasCredentials {
+		return nil
+	}
+	if err := a.cluster.DatabaseErr(); err != nil && a.cluster.WaitApplied(r.Context()) != nil {
+		return unverifiableCaller(err)
+	}
+	return nil
+}
+
+func unverifiableCaller(cause error) *Problem {
+	return problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "this node cannot verify the caller: %v", cause)
 }
 
 // verifyCaller returns the caller of a request from its credentials or, without credentials, from its session. A

@@ -89,7 +89,7 @@ func (q waitingRequests) checkResultRecipient(ctx context.Context, created *engi
 func (q waitingRequests) currentAccess(ctx context.Context) (*identity.Access, *Problem) {
 	a, r := q.api, requestInfoFrom(ctx)
 	if err := a.cluster.DatabaseErr(); err != nil {
-		return nil, problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "this node cannot verify the caller: %v", err)
+		return nil, unverifiableCaller(err)
 	}
 	var problem *Problem
 	switch d := a.cluster.Directory(); {
