@@ -212,3 +212,22 @@ func TestExposedServerRefusesShortPasswords(t *testing.T) {
 		t.Errorf("the setup form responds with %d %s", status, text)
 	}
 }
+
+// The system and the exporters have no ids, so the API honors only grants on all of them.
+func TestConsoleRoutesForOperatorsIgnoreGrantsOnAnID(t *testing.T) {
+	o := startOperated(t, func(c *config.Config) { c.Auth, c.Admin = config.On, "demo:demo" })
+	o.expect("POST /v2/users", `{"username":"bo","password":"bo-secret"}`, 201)
+	for _, c := range []struct {
+		id   string
+		want int
+	}{{"x", 403}, {"*", 200}} {
+		for _, grant := range [][3]string{{"SYSTEM", "UPDATE", "nodes"}, {"EXPORTER", "PAUSE", "exporters"}} {
+			o.expect("POST /v2/authorizations", `{"ownerType":"USER","ownerId":"bo","resourceType":"`+grant[0]+
+				`","resourceId":"`+c.id+`","permissionTypes":["`+grant[1]+`"]}`, 201)
+			got, text := doRequest(t, http.DefaultClient, "GET", o.url()+"/console/"+grant[2], "", "bo", "bo-secret")
+			if got != c.want {
+				t.Errorf("%s with a grant on %s: %d %s, want %d", grant[2], c.id, got, text, c.want)
+			}
+		}
+	}
+}

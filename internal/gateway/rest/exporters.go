@@ -38,8 +38,8 @@ func (a *API) Exporters(path string, next http.Handler) http.Handler {
 	) *Problem {
 		const operation = "getExportingStatus"
 		if access := a.cluster.Access(principal); access != nil &&
-			!access.Permits(identity.RuleOf(operation), identity.Subject{}) {
-			return permissionDenied(operation, identity.Subject{})
+			!mayAttempt(access, operation, identity.RuleOf(operation)) {
+			return permissionDenied(operation, identity.Subject{ID: identity.All})
 		}
 		if subpath != "" || r.Method != http.MethodGet {
 			return problemf(http.StatusNotFound, TitleNotFound, "expected GET %s", path)

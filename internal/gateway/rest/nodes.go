@@ -30,7 +30,7 @@ func (a *API) Nodes(path string, next http.Handler) http.Handler {
 		w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string,
 	) *Problem {
 		if access := a.cluster.Access(principal); access != nil &&
-			!access.Permits(identity.RuleOf("pinClock"), identity.Subject{}) {
+			!mayAttempt(access, "pinClock", identity.RuleOf("pinClock")) {
 			return problemf(http.StatusForbidden, TitleForbidden, "managing nodes requires permission to update the system")
 		}
 		if subpath != "" {
