@@ -54,9 +54,8 @@ func Handler(from Sources) http.Handler {
 		registerClusterRoutes(mux, from.Cluster)
 		registerControlRoutes(mux, from)
 	}
-	if from.Pprof {
+	if from.Pprof { // without pprof.Cmdline, because flags can contain passwords
 		mux.HandleFunc("GET /debug/pprof/", pprof.Index)
-		mux.HandleFunc("GET /debug/pprof/cmdline", pprof.Cmdline)
 		mux.HandleFunc("GET /debug/pprof/profile", pprof.Profile)
 		mux.HandleFunc("GET /debug/pprof/symbol", pprof.Symbol)
 		mux.HandleFunc("GET /debug/pprof/trace", pprof.Trace)

@@ -71,6 +71,16 @@ func TestProbes(t *testing.T) {
 	}
 }
 
+// Flags such as --database can contain a password.
+func TestProfilingDoesNotShowTheCommandLine(t *testing.T) {
+	h, _ := handler(Report{}, true)
+	w := httptest.NewRecorder()
+	h.ServeHTTP(w, httptest.NewRequest("GET", "/debug/pprof/cmdline", nil))
+	if w.Code != 404 {
+		t.Errorf("got %d %q", w.Code, w.Body)
+	}
+}
+
 func TestChangeLogLevel(t *testing.T) {
 	cases := []struct {
 		name, path, kind, body string
