@@ -10,7 +10,7 @@ import (
 // subdirectory belongs to its closest listed parent.
 var layers = [][]string{
 	{"internal/gateway/basepath", "internal/service", "internal/watermark", "internal/postgres/pgtest",
-		"internal/fairshare"},
+		"internal/fairshare", "internal/quota"},
 	{"api", "docs", "internal/storage/disk", "internal/readmodel/sqlite", "internal/jsontext", "internal/xmlread"},
 	{"internal/diagnostic", "internal/dataexport"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog",
@@ -52,7 +52,7 @@ var allowedImports = map[string][]string{
 	"client":               {},
 	"client/clientotel":    {"client"},
 	"internal/cli/catalog": {},
-	"internal/config":      {"internal/gateway/basepath"},
+	"internal/config":      {"internal/gateway/basepath", "internal/quota"},
 	"internal/connector": {"client", "bpmn", "feel", "internal/auth/oidc", "internal/secret",
 		"internal/secretstore", "internal/fairshare"},
 	"internal/diagnostic":         {"internal/xmlread"},
