@@ -19,6 +19,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/fairshare"
+	"github.com/tutti-io/tutti/internal/quota"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/disk"
@@ -55,6 +56,9 @@ type Options struct {
 	// Checks selects the access checks. The zero value disables them.
 	Checks identity.Checks
 	Now    func() int64 // clock in Unix milliseconds; nil means the system clock
+
+	Quotas       quota.Config
+	QuotaMetrics quota.Metrics // required with Quotas
 
 	Traces *telemetry.Exporter // optional span exporter
 
@@ -188,6 +192,7 @@ func (c *Cluster) partitionOptions(number int32) partition.Options {
 		IDPattern:            c.opts.IDPattern,
 		GatewayDocumentOrder: c.opts.GatewayDocumentOrder,
 		KeyFloor:             c.opts.KeyFloor,
+		Quotas:               c.opts.Quotas,
 		Paused:               c.isRecovering.Load(),
 		Lag:                  c.store.Lag,
 		CheckSpace:           c.checkDiskSpace,

@@ -34,8 +34,7 @@ func (r *creationRouter) measure() {
 // nextPartition selects a partition round-robin. Forwarding costs CPU, so it prefers local partitions that are not
 // busy, and shares the load only with nodes that have much less of their own.
 func (r *creationRouter) nextPartition(c *Cluster) *partitionHandle {
-	routing, turn, all := c.routing.Load(), r.count.Add(1)-1, c.partitions()
-	all = all[routing.First-1 : min(int(routing.LastCreating), len(all))]
+	turn, all := r.count.Add(1)-1, creatingPartitions(c)
 	if len(c.peers()) > 0 {
 		for _, prefers := range []func(*partitionHandle) bool{hasLocalCapacity, r.sharesLoad, (*partitionHandle).hasLeader} {
 			preferred := slices.DeleteFunc(slices.Clone(all), func(h *partitionHandle) bool { return !prefers(h) })
@@ -45,6 +44,12 @@ func (r *creationRouter) nextPartition(c *Cluster) *partitionHandle {
 		}
 	}
 	return all[turn%uint32(len(all))]
+}
+
+// creatingPartitions returns the partitions that accept new instances.
+func creatingPartitions(c *Cluster) []*partitionHandle {
+	routing, all := c.routing.Load(), c.partitions()
+	return all[routing.First-1 : min(int(routing.LastCreating), len(all))]
 }
 
 func hasLocalCapacity(h *partitionHandle) bool {

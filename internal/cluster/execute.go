@@ -55,6 +55,9 @@ func (c *Cluster) Execute(
 		if err != nil {
 			err = addDatabaseCause(err, c.DatabaseErr())
 		}
+		if refusal := engine.QuotaRefusalOf(err); refusal != nil {
+			c.opts.QuotaMetrics.Count(refusal)
+		}
 	}()
 	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
 	if poll, ok := cmd.(*engine.ActivateJobs); ok {
@@ -65,7 +68,7 @@ func (c *Cluster) Execute(
 	}
 	switch route := commands.RouteOf(cmd); route.To {
 	case commands.AnyPartition:
-		return c.creations.nextPartition(c).Do(ctx, caller, cmd)
+		return executeOnAny(ctx, c, caller, cmd)
 	case commands.ByKey:
 		p, err := c.partitionForKey(ctx, route.Key)
 		if err != nil {

@@ -103,6 +103,8 @@ func handleDue(tx *Tx, d state.Due) {
 		tx.Jobs.endBackoff(d.Key, d.At)
 	case state.DueMessage:
 		expireMessage(tx, d.Key)
+	case state.DueDocumentCharge:
+		tx.State.Quotas.RemoveCharge(d.Key)
 	}
 }
 

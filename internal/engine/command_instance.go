@@ -51,6 +51,10 @@ func (c *CreateInstance) Execute(tx *Tx, call Call) (any, *Rejection) {
 		ProcessID:  model.Definition.ID,
 		BusinessID: c.BusinessID,
 		Tags:       c.Tags,
+		Creator:    creatorOf(tx, call),
+	}
+	if r := checkInstanceQuota(tx, p.Tenant, p.Creator); r != nil {
+		return nil, r
 	}
 	for _, el := range after {
 		p.TerminateAfter = append(p.TerminateAfter, int32(el.Index))

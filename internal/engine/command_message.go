@@ -24,14 +24,19 @@ type Published struct {
 }
 
 // Execute implements Command.
-func (c *PublishMessage) Execute(tx *Tx, _ Call) (any, *Rejection) {
+func (c *PublishMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
 	tenant := TenantOrDefault(c.Tenant)
 	if c.ID != "" && tx.State.Messages.HasID(tenant, c.Name, c.CorrelationKey, c.ID) {
 		return nil, Reject(AlreadyExists, "A message with id '%s', name '%s' and correlation key '%s' is still buffered. "+
 			"The id can be reused after that message has expired.", c.ID, c.Name, c.CorrelationKey)
 	}
-	m := &state.Message{Key: tx.NewKey(), Name: c.Name, CorrelationKey: c.CorrelationKey, ID: c.ID, Tenant: tenant,
-		Variables: c.Variables, PublishedAt: tx.now, ExpiresAt: tx.now + c.TimeToLive, BusinessID: c.BusinessID}
+	m := &state.Message{Name: c.Name, CorrelationKey: c.CorrelationKey, ID: c.ID, Tenant: tenant,
+		Variables: c.Variables, PublishedAt: tx.now, ExpiresAt: tx.now + c.TimeToLive, BusinessID: c.BusinessID,
+		Creator: creatorOf(tx, call)}
+	if r := checkMessageQuota(tx, m); r != nil {
+		return nil, r
+	}
+	m.Key = tx.NewKey()
 	if c.TimeToLive > 0 {
 		tx.State.Messages.Put(m)
 		noteDueTime(tx, m.ExpiresAt)
@@ -97,6 +102,7 @@ func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message, 
 		MessageName:    m.Name,
 		CorrelationKey: m.CorrelationKey,
 		StartedBy:      m.Key,
+		Creator:        m.Creator,
 
 		BusinessID:          m.BusinessID,
 		BusinessIDPartition: reservedOn,
@@ -200,11 +206,15 @@ func (c *CorrelateMessage) Message() *state.Message {
 // Execute implements Command.
 func (c *CorrelateMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
 	m := c.Message()
+	m.Creator = creatorOf(tx, call)
 	if c.StartDefinition != 0 {
 		return startDefinitionByMessage(tx, m, c.StartDefinition)
 	}
 	if !canCorrelate(tx, m) {
 		return nil, rejectNoSubscription(m)
+	}
+	if r := checkMessageQuota(tx, m); r != nil {
+		return nil, r
 	}
 	m.Key = tx.NewKey()
 	if needsReservation(tx, m) {
@@ -228,6 +238,9 @@ func startDefinitionByMessage(tx *Tx, m *state.Message, definition int64) (any, 
 	model := tx.Definitions.ReadableModel(definition)
 	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
 		if s.Definition == definition && model != nil {
+			if r := checkInstanceQuota(tx, m.Tenant, m.Creator); r != nil {
+				return nil, r
+			}
 			m.Key = tx.NewKey()
 			return &Correlated{m.Key, startAtMessageEvent(tx, model, s.Element, m, 0), m.Tenant}, nil
 		}
@@ -237,13 +250,18 @@ func startDefinitionByMessage(tx *Tx, m *state.Message, definition int64) (any, 
 
 // canCorrelate reports whether a subscription or an unlocked start event matches m.
 func canCorrelate(tx *Tx, m *state.Message) bool {
+	return canStart(tx, m) || len(tx.State.Subscriptions.IdlePerProcess(m)) > 0
+}
+
+// canStart reports whether an unlocked start event matches m.
+func canStart(tx *Tx, m *state.Message) bool {
 	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
 		if model := tx.Definitions.ReadableModel(s.Definition); model != nil &&
 			!isStartLocked(tx, m, model.Definition.ID) {
 			return true
 		}
 	}
-	return len(tx.State.Subscriptions.IdlePerProcess(m)) > 0
+	return false
 }
 
 // expireMessage deletes a buffered message whose time to live has passed.

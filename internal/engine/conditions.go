@@ -285,9 +285,15 @@ func (c *EvaluateConditionals) Execute(tx *Tx, call Call) (any, *Rejection) {
 			matches = append(matches, match{m, el})
 		}
 	}
+	creator := creatorOf(tx, call)
+	if len(matches) > 0 {
+		if r := checkInstanceQuota(tx, matches[0].model.Definition.TenantID, creator); r != nil {
+			return nil, r
+		}
+	}
 	out := &ConditionalsEvaluated{Key: tx.NewKey(), Tenant: tenant}
 	for _, m := range matches {
-		p := &state.Process{Tenant: m.model.Definition.TenantID, ProcessID: m.model.Definition.ID}
+		p := &state.Process{Tenant: m.model.Definition.TenantID, ProcessID: m.model.Definition.ID, Creator: creator}
 		n := tx.Lifecycle.createInstance(m.model, p, 0)
 		tx.Lifecycle.startProcess(n, state.Start{Element: int32(m.start.Index), Variables: c.Variables})
 		out.Started = append(out.Started, createdReply(n, p))

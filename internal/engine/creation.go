@@ -36,6 +36,7 @@ func (lc *Lifecycle) createInstance(m *Model, p *state.Process, root int64) *Nod
 	if root == 0 {
 		root = p.Key
 		lc.tx.metrics.usage(p.Tenant).ProcessInstances++
+		countRootInstance(lc.tx, p)
 		if p.BusinessID != "" && p.BusinessIDPartition == 0 {
 			lc.tx.State.BusinessIDs.Add(p.ScopedBusinessID(), p.Key)
 		}

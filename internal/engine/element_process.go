@@ -69,6 +69,7 @@ func captureProcessResult(tx *Tx, n *Node) (f *Failure) {
 func onProcessEnded(tx *Tx, n *Node, finalState string) {
 	p := tx.Instances.Process(n.Instance.Key)
 	tx.State.DeleteProcess(p.Key)
+	uncountInstance(tx, p)
 	tx.Agents.completeAll(p)
 	if p.BusinessID != "" && p.Parent == 0 {
 		ReleaseBusinessID(tx, p)

@@ -9,6 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/quota"
 )
 
 // Limits that bound the time and memory of a command, a transaction and an engine.
@@ -41,6 +42,8 @@ type Options struct {
 	KeyFloor int64
 	// EventKinds selects the entities whose lifecycle transitions are recorded for exporters. See record.Events.
 	EventKinds record.KindSet
+	// Quotas limits the active instances and document bytes of tenants and callers.
+	Quotas quota.Config
 }
 
 // Engine executes the commands of one partition. It holds only configuration and caches; all durable data is in the
@@ -49,6 +52,8 @@ type Engine struct {
 	opts       Options
 	extensions Extensions
 	tuning     tuning
+
+	countsInstances bool // some owner has a quota of active instances
 
 	models           modelCache[*Model]                // by process definition key
 	decisions        modelCache[*dmn.Requirements]     // by resource key
@@ -113,6 +118,7 @@ func New(o Options, extensions Extensions) *Engine {
 			MaxCalled:     maxCalledInstances,
 			MaxRootBytes:  maxRootBytes,
 		},
+		countsInstances:  o.Quotas.Has(quota.ActiveInstances),
 		latestVersions:   map[string]int64{},
 		clusterVariables: map[string]ClusterVariableContext{},
 		jobRanges:        map[JobQueue]jobRanges{},

@@ -1,12 +1,18 @@
 package engine
 
-import "fmt"
+import (
+	"errors"
+	"fmt"
+
+	"github.com/tutti-io/tutti/internal/quota"
+)
 
 // Rejection explains why a command was not executed. A rejected command changes nothing.
 type Rejection struct {
 	Code        Code
 	Message     string
-	otherTenant bool // the entity reported as missing belongs to another tenant
+	Quota       *quota.Refusal // set if a quota is the reason
+	otherTenant bool           // the entity reported as missing belongs to another tenant
 }
 
 // Code classifies a Rejection. The API returns it as the title of the problem details.
@@ -33,6 +39,19 @@ func (r *Rejection) IsDenial() bool { return r.Code == Forbidden || r.otherTenan
 // Reject returns a Rejection with a formatted message.
 func Reject(code Code, format string, args ...any) *Rejection {
 	return &Rejection{Code: code, Message: fmt.Sprintf(format, args...)}
+}
+
+// RejectForQuota returns the Rejection of a command that would exceed a quota.
+func RejectForQuota(r *quota.Refusal) *Rejection {
+	return &Rejection{Code: ResourceExhausted, Message: r.Message(), Quota: r}
+}
+
+// QuotaRefusalOf returns the quota because of which a command failed with err, or nil.
+func QuotaRefusalOf(err error) *quota.Refusal {
+	if r, ok := errors.AsType[*Rejection](err); ok {
+		return r.Quota
+	}
+	return nil
 }
 
 // TruncateMessage shortens s to maxMessageBytes and appends an ellipsis if it was longer.

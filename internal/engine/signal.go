@@ -2,6 +2,7 @@ package engine
 
 import (
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/quota"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
@@ -20,8 +21,14 @@ type SignalBroadcast struct {
 
 // Execute implements Command.
 func (c *BroadcastSignal) Execute(tx *Tx, call Call) (any, *Rejection) {
-	key, tenant := tx.NewKey(), TenantOrDefault(c.Tenant)
-	deliverSignal(tx, &signalProgress{Name: c.Name, Tenant: tenant, Variables: c.Variables, Until: tx.NewKey()})
+	tenant, creator := TenantOrDefault(c.Tenant), creatorOf(tx, call)
+	if r := checkSignalQuota(tx, c.Name, tenant, creator); r != nil {
+		return nil, r
+	}
+	key := tx.NewKey()
+	deliverSignal(tx, &signalProgress{
+		Name: c.Name, Tenant: tenant, Variables: c.Variables, Until: tx.NewKey(), Creator: creator,
+	})
 	return tx.Outbox.Distribute(key, &signalMessage{Key: key, Name: c.Name, Tenant: tenant, Variables: c.Variables}, call,
 		&SignalBroadcast{key, tenant})
 }
@@ -35,6 +42,8 @@ type signalProgress struct {
 	Until        int64 // element instances with this key or a higher one were created after the broadcast
 	Distribution int64 // key to acknowledge at the end; 0 if none
 	From         int32 // partition that receives the acknowledgment
+
+	Creator quota.Owner // for the instances that it starts
 }
 
 func (r *signalProgress) Fields(c *codec.Codec) {
@@ -45,6 +54,9 @@ func (r *signalProgress) Fields(c *codec.Codec) {
 	c.Int64(&r.Until)
 	c.Int64(&r.Distribution)
 	c.Int32(&r.From)
+	if c.Reading() || r.Creator != "" {
+		c.String((*string)(&r.Creator))
+	}
 }
 
 // deliverSignal triggers the next chunk of subscriptions, each in its own step.
@@ -63,7 +75,8 @@ func deliverSignal(tx *Tx, r *signalProgress) {
 			continue
 		}
 		if model := tx.Definitions.ReadableModel(s.Definition); model != nil && s.Instance == 0 {
-			n := tx.Lifecycle.createInstance(model, &state.Process{Tenant: r.Tenant, ProcessID: model.Definition.ID}, 0)
+			p := &state.Process{Tenant: r.Tenant, ProcessID: model.Definition.ID, Creator: r.Creator}
+			n := tx.Lifecycle.createInstance(model, p, 0)
 			tx.Lifecycle.startProcess(n, state.Start{Element: s.Element, Variables: r.Variables})
 		}
 	}

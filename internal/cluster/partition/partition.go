@@ -16,6 +16,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/quota"
 	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
@@ -32,11 +33,12 @@ type Options struct {
 	Journal              *journal.Journal
 	Now                  func() int64 // system clock in Unix milliseconds
 	Logger               *slog.Logger
-	Expressions          feel.Limits // limits of one FEEL evaluation
-	UniqueBusinessIDs    bool        // see engine.Options
-	GatewayDocumentOrder bool        // see engine.Options
-	KeyFloor             int64       // see engine.Options
-	Paused               bool        // see Partition.SetPaused
+	Expressions          feel.Limits  // limits of one FEEL evaluation
+	Quotas               quota.Config // see engine.Options
+	UniqueBusinessIDs    bool         // see engine.Options
+	GatewayDocumentOrder bool         // see engine.Options
+	KeyFloor             int64        // see engine.Options
+	Paused               bool         // see Partition.SetPaused
 
 	EventKinds   record.KindSet      // see engine.Options
 	OnDurable    func(journal.Entry) // optional; receives durable batches in order and must not block
@@ -152,6 +154,7 @@ func Open(o Options) (*Partition, error) {
 			IDPattern:            o.IDPattern,
 			GatewayDocumentOrder: o.GatewayDocumentOrder,
 			KeyFloor:             o.KeyFloor,
+			Quotas:               o.Quotas,
 			EventKinds:           o.EventKinds,
 		}),
 		cache:      state.NewCache(stateCacheBytes / int(max(o.Partitions, 1))),

@@ -303,6 +303,8 @@ var table = indexByType(
 	command(func(*engine.EnablePartition) Traits { return Traits{} }, nil),
 	command(func(*engine.Purge) Traits { return Traits{Route: Route{To: AllPartitions}} }, nil),
 	command(func(c *engine.RaiseSecretIncident) Traits { return Traits{Route: byKey(c.Key)} }, nil),
+	command(func(*engine.ReserveDocumentBytes) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
+	command(func(*engine.ReplaceDocumentCharge) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*engine.ReturnJobs) Traits { return Traits{} }, nil),
 	command(func(*engine.CheckIdle) Traits { return Traits{} }, nil),
 	command(func(*engine.Tick) Traits { return Traits{} }, nil),

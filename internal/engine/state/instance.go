@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/tutti-io/tutti/internal/quota"
 	"github.com/tutti-io/tutti/internal/secret"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
@@ -235,6 +236,9 @@ type Process struct {
 	// Only for a root process instance.
 	CalledInstances int32 // active process instances below it
 	VariableBytes   int64 // size of the variables in all scopes below its own
+
+	IsCounted bool        // it counts against the quotas of its tenant and of Creator
+	Creator   quota.Owner // the caller that started it; empty if there is none or instances are not counted
 }
 
 // Start is an element at which a process instance begins, with the variables of its event.
@@ -266,6 +270,10 @@ func (p *Process) Fields(c *codec.Codec) {
 	c.Bool(&p.HasAgents)
 	c.Int32(&p.CalledInstances)
 	c.Int64(&p.VariableBytes)
+	if c.Reading() || p.IsCounted || p.Creator != "" { // extend the condition when appending a field
+		c.Bool(&p.IsCounted)
+		ownerField(c, &p.Creator)
+	}
 }
 
 // Process returns the data of a process instance, or nil.

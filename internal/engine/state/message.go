@@ -1,6 +1,9 @@
 package state
 
-import "github.com/tutti-io/tutti/internal/storage/codec"
+import (
+	"github.com/tutti-io/tutti/internal/quota"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+)
 
 // Messages stores buffered BPMN messages and the locks of message start events.
 type Messages struct{ tx *Tx }
@@ -19,6 +22,8 @@ type Message struct {
 	Reservations   []string // ids of the processes for which a reservation of BusinessID was requested
 	RequestedAt    int64    // time of the first such request
 	PublishedAt    int64    // Unix milliseconds; 0 for a message that is correlated without buffering
+
+	Creator quota.Owner // for the instances that it starts; see Process.Creator
 }
 
 // Fields implements codec.Fields.
@@ -35,6 +40,9 @@ func (m *Message) Fields(c *codec.Codec) {
 	c.Strings(&m.Reservations)
 	c.Int64(&m.RequestedAt)
 	c.Int64(&m.PublishedAt)
+	if c.Reading() || m.Creator != "" {
+		ownerField(c, &m.Creator)
+	}
 }
 
 // Get returns a buffered message, or nil.

@@ -58,6 +58,8 @@ const (
 	DueJob     byte = 2 // a job's deadline has passed
 	DueBackoff byte = 3 // a failed job's backoff is over
 	DueMessage byte = 4 // a buffered message expires
+
+	DueDocumentCharge byte = 5 // a document or the reservation of an upload stops counting against quotas
 )
 
 // Due is an entry of the index of due times.

@@ -96,6 +96,9 @@ const (
 	tableBusinessIDWaiter     table = 71
 	tableSubByBusinessID      table = 72
 	tableWebhookPath          table = 73
+	tableQuotaUsage           table = 80
+	tableDocumentCharge       table = 81
+	tableDocumentChargeByName table = 82
 	tableAgent                table = 90
 	tableAgentByElement       table = 91
 	tableAgentItemByID        table = 92
@@ -114,6 +117,7 @@ type Tx struct {
 	Messages        Messages
 	Outbox          Outbox
 	Queues          Queues
+	Quotas          Quotas
 	Subscriptions   Subscriptions
 	Suspensions     Suspensions
 
@@ -145,6 +149,7 @@ func NewTx(kv KV, partition int32) *Tx {
 	tx.Messages.tx = tx
 	tx.Outbox.tx = tx
 	tx.Queues.tx = tx
+	tx.Quotas.tx = tx
 	tx.Subscriptions.tx = tx
 	tx.Suspensions.tx = tx
 	return tx
