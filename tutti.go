@@ -26,6 +26,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/basepath"
 	"github.com/tutti-io/tutti/internal/gateway/console"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
+	"github.com/tutti-io/tutti/internal/quota"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/backup"
@@ -100,6 +101,8 @@ type Options struct {
 	// Tenants enables multi-tenancy: commands must name a tenant, and callers of a protected cluster can access only their
 	// own tenants.
 	Tenants bool
+	// Quotas limits the request rate, active instances and document bytes of tenants and callers.
+	Quotas Quotas
 	// BodyLimit is the maximum size of a JSON request body in bytes. The default is 4 MiB.
 	BodyLimit int64
 	// DeploymentLimit is the maximum total size of a deployment in bytes. The default is 16 MiB.
@@ -137,6 +140,8 @@ type Options struct {
 	Backups *backup.Repository
 	// Exporters are the event exporters of the tutti binary. They are not a stable API.
 	Exporters []*stream.Exporter
+
+	rateClock func() time.Time // replaces the clock of request rates in tests
 }
 
 // TraceExporter sends spans to an OpenTelemetry (OTLP) endpoint.
@@ -171,6 +176,7 @@ type Cluster struct {
 	reopenErr   atomic.Pointer[error]      // set if the stores could not be opened after a purge or restore
 	joinErr     atomic.Pointer[error]      // set while the node fails to join its cluster again
 	background  *service.Group
+	refusals    quota.Metrics
 	closeOnce   sync.Once
 	closeErr    error
 }
@@ -198,9 +204,9 @@ func Open(o Options) (*Cluster, error) {
 	if o.Database != nil && (o.Data == "" || o.RebuildSearch) {
 		return nil, errors.New("--database needs a cache directory in --data, and cannot be combined with --reindex")
 	}
-	c := &Cluster{options: o, idPattern: idPattern, background: service.NewGroup()}
+	c := &Cluster{options: o, idPattern: idPattern, background: service.NewGroup(), refusals: quota.NewMetrics()}
 	contextPath, err := basepath.Parse(o.ContextPath)
-	if err := errors.Join(err, rest.CheckOrigins(o.CORSOrigins)); err != nil {
+	if err := errors.Join(err, rest.CheckOrigins(o.CORSOrigins), o.validateQuotas()); err != nil {
 		return nil, err
 	}
 	if o.OIDC != nil {
@@ -277,6 +283,8 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		UniqueBusinessIDs:    o.UniqueBusinessIDs,
 		GatewayDocumentOrder: o.GatewayDocumentOrder,
 		Database:             database,
+		Quotas:               o.Quotas,
+		QuotaMetrics:         c.refusals,
 		Traces:               o.Traces,
 		Exporters:            o.Exporters,
 		ExportingStatus:      c.maintenance.ExportingStatus,
@@ -312,6 +320,8 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 		MinPasswordLength:   o.MinPasswordLength,
 		Tenants:             o.Tenants,
 		Provider:            c.provider,
+		Quotas:              o.Quotas,
+		QuotaMetrics:        c.refusals,
 		Secrets:             o.Secrets,
 		JobOnlySecrets:      o.JobOnlySecrets,
 		SecretRules:         o.SecretRules,
@@ -331,7 +341,10 @@ func (c *Cluster) openGeneration(o Options) (*generation, error) {
 // buildHandler assembles the HTTP handler: middleware first, then the console, which passes other paths on to the REST
 // API.
 func (g *generation) buildHandler(o Options) (err error) {
-	handlers := g.api.Handlers()
+	if o.rateClock == nil {
+		o.rateClock = time.Now
+	}
+	handlers, limiter := g.api.Handlers(), rest.NewRateLimiter(g.api, o.rateClock)
 	if o.Database != nil {
 		o.Data = "PostgreSQL"
 	}
@@ -351,7 +364,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 			MaxForm:      o.DeploymentLimit,
 			MaxDocuments: o.DocumentsLimit,
 			Logger:       o.Logger,
-			Middleware:   g.api.Authenticate,
+			Middleware:   limiter.Authenticate,
 			Version:      o.Version,
 		}),
 	})
@@ -368,6 +381,7 @@ func (g *generation) buildHandler(o Options) (err error) {
 	routes = g.api.SavedFilters("/console/saved-filters", routes)
 	routes = g.api.Permissions("/console/permissions", routes)
 	routes = g.api.Exporters("/console/exporters", routes)
+	routes = limiter.Console(routes)
 	g.handler = g.api.Sessions(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.HasPrefix(r.URL.Path, "/console") {
 			routes.ServeHTTP(w, r)
@@ -511,7 +525,7 @@ func (c *Cluster) Health() Health {
 }
 
 // RegisterMetrics registers the cluster's Prometheus metrics with r. It panics if they are already registered.
-func (c *Cluster) RegisterMetrics(r prometheus.Registerer) { r.MustRegister(collector{c}) }
+func (c *Cluster) RegisterMetrics(r prometheus.Registerer) { r.MustRegister(collector{c}, c.refusals) }
 
 // IdleState describes a cluster that has no work in progress.
 type IdleState struct {

@@ -6,6 +6,8 @@ import (
 	"net/netip"
 	"os"
 	"time"
+
+	"github.com/tutti-io/tutti/internal/quota"
 )
 
 // InMemory is the value of Config.Data that disables persistence.
@@ -84,6 +86,9 @@ type Config struct {
 	Secrets    Secrets
 	Exporters  map[string]Exporter // by normalized name
 
+	Quotas         quota.Config
+	quotaOverrides []quotaOverride // Load adds them to Quotas
+
 	DocumentStore  string                   // name of the default store
 	DocumentStores map[string]DocumentStore // additional stores by name
 
@@ -146,7 +151,7 @@ func Load(from Sources) (Config, []Warning, error) {
 		}
 	}
 	err = errors.Join(c.validateSecurity(), c.validateCluster(), c.completeStores(env), c.validateExporters(),
-		c.validateSecretRules())
+		c.validateSecretRules(), c.completeQuotas())
 	if err != nil {
 		return Config{}, nil, err
 	}
@@ -214,7 +219,7 @@ func applyKey(c *Config, k key) (warning string, err error) {
 		}
 		return "", nil
 	}
-	for _, applyGroup := range []func(key) (bool, error){c.applyExporterKey, c.applySecretRuleKey} {
+	for _, applyGroup := range []func(key) (bool, error){c.applyExporterKey, c.applySecretRuleKey, c.applyQuotaKey} {
 		if handled, err := applyGroup(k); err != nil {
 			return "", fmt.Errorf("%s: %s: %w", k.source, k.name, err)
 		} else if handled {

@@ -349,6 +349,7 @@ func TestSettingsTableIsComplete(t *testing.T) {
 	for _, group := range []any{Config{}, OIDC{}, TLS{}, Connectors{}, Secrets{}} {
 		fields += reflect.TypeOf(group).NumField()
 	}
+	fields += len(quotaSettings) - 2          // they replace Quotas and quotaOverrides
 	fields--                                  // Secrets.Rules is a list
 	if fields -= 7; fields != len(settings) { // the four groups themselves, Initial, GlobalListeners and DocumentStores
 		t.Errorf("Config has %d fields and the table %d rows", fields, len(settings))

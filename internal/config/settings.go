@@ -27,7 +27,7 @@ type partialAlias struct {
 
 // settings lists all settings in display order.
 var settings = slices.Concat(serverSettings, documentSettings, clusterSettings, securitySettings, runtimeSettings,
-	connectorSettings, secretSettings, exportSettings)
+	connectorSettings, secretSettings, quotaSettings, exportSettings)
 
 // serverSettings covers the data directory and its partitions, listen addresses and backups.
 var serverSettings = []setting{

@@ -1,6 +1,7 @@
 package connector
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"net/http"
@@ -20,6 +21,8 @@ type Options struct {
 	Limit       int64 // maximum bytes of a response or webhook body; defaults to 4 MiB
 	Logger      *slog.Logger
 
+	// Triggers, if set, replaces Cluster for starting instances and publishing messages from webhooks.
+	Triggers *client.Client
 	// OwnIssuer is the OpenID Connect issuer of the server's own tokens, which are hidden from webhook expressions.
 	OwnIssuer string
 	// ResponseHeaders names the headers that webhook responses may have in addition to the default ones.
@@ -51,7 +54,7 @@ func Start(o Options) (*Connectors, error) {
 	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, rules: o.SecretRules,
 		models: &inputCache{cluster: o.Cluster}, sender: x}
 	in := &webhookHandler{
-		cluster:         o.Cluster,
+		cluster:         cmp.Or(o.Triggers, o.Cluster),
 		secrets:         o.Secrets,
 		rules:           o.SecretRules,
 		limit:           o.Limit,

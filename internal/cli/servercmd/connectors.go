@@ -13,6 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/connector"
 	"github.com/tutti-io/tutti/internal/gateway/local"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
+	"github.com/tutti-io/tutti/internal/quota"
 )
 
 // connectorOptions validates the connector settings.
@@ -51,13 +52,20 @@ func (s *server) startConnectors(o connector.Options) (err error) {
 			o.Egress.ManagementPorts = append(o.Egress.ManagementPorts, port)
 		}
 	}
-	o.Cluster, err = client.New(client.WithoutEnvironment(), client.WithAuth(client.NoAuth()),
-		client.WithLogger(slog.Default()), client.WithMaxResponseSize(1<<30),
+	options := []client.Option{client.WithoutEnvironment(), client.WithAuth(client.NoAuth()),
+		client.WithLogger(slog.Default()), client.WithMaxResponseSize(1 << 30),
 		client.WithHTTPClient(&http.Client{
 			Transport: local.Transport{Handler: s.cluster.InternalHandler("connectors", rest.ConnectorRole)},
-		}))
-	if err != nil {
+		})}
+	if o.Cluster, err = client.New(options...); err != nil {
 		return err
+	}
+	// All tenants share these clients, so a refusal for one tenant must not make them wait or reduce their concurrency.
+	if s.cfg.Quotas.Has(quota.RequestRate) || s.cfg.Quotas.Has(quota.ActiveInstances) {
+		options = append(options, client.WithBackpressure(client.Legacy), client.WithRetry(client.Retry{Attempts: 1}))
+		if o.Triggers, err = client.New(options...); err != nil {
+			return err
+		}
 	}
 	s.connectors, err = connector.Start(o)
 	return err

@@ -313,6 +313,7 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 		DocumentsLimit:       cfg.MaxDocumentsSize,
 		Unrestricted:         cfg.DisableAuthorizations,
 		Tenants:              cfg.MultiTenancy,
+		Quotas:               cfg.Quotas,
 		GlobalListeners:      listeners,
 		UniqueBusinessIDs:    cfg.UniqueBusinessIDs,
 		AnalyticsByAssignee:  cfg.AnalyticsByAssignee,

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strconv"
 
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/metadata"
@@ -151,6 +152,10 @@ func (g *Gateway) send(ctx context.Context, method, path, contentType string, bo
 	response := &local.Response{}
 	if err := response.Record(g.handler, r); err != nil {
 		return status.Error(codes.Internal, err.Error())
+	}
+	// The retry policies of gRPC clients obey this trailer. Job streams retry on the server.
+	if seconds := response.Header().Get("Retry-After"); seconds != "" && path != activationPath {
+		_ = grpc.SetTrailer(ctx, metadata.Pairs("grpc-retry-pushback-ms", seconds+"000")) // fails before a call is admitted
 	}
 	if err := responseError(ctx, response); err != nil || result == nil {
 		return err

@@ -78,11 +78,13 @@ func (g *Gateway) StreamActivatedJobs(
 			}
 			return delivered, nil
 		})
-		// The server releases the jobs of an activation that has timed out, so the stream can continue.
-		if err != nil && (status.Code(err) != codes.DeadlineExceeded || stream.Context().Err() != nil) {
+		// The server releases the jobs of an activation that has timed out, so the stream can continue. It also
+		// outlasts a refused activation.
+		isRefused := status.Code(err) == codes.ResourceExhausted && !gotJobs
+		if err != nil && (status.Code(err) != codes.DeadlineExceeded && !isRefused || stream.Context().Err() != nil) {
 			return err
 		}
-		// The poll returned early because the limit on waiting polls is reached.
+		// The poll returned early because the limit on waiting polls or a quota is reached.
 		if !gotJobs && time.Since(began) < minPollInterval {
 			select {
 			case <-stream.Context().Done():
@@ -106,11 +108,13 @@ func (b *deliveryError) Unwrap() error { return b.error }
 // GRPCStatus returns the status of the underlying error.
 func (b *deliveryError) GRPCStatus() *status.Status { return status.Convert(b.error) }
 
+const activationPath = "/jobs/activation"
+
 // activate activates jobs and passes them to deliver. Jobs that are not delivered are released.
 func (g *Gateway) activate(
 	ctx context.Context, body fields, deliver func([]*protocol.ActivatedJob) (delivered int, err error),
 ) error {
-	return callTyped(ctx, g, "/jobs/activation", body, func(found *contract.JobActivationResult) error {
+	return callTyped(ctx, g, activationPath, body, func(found *contract.JobActivationResult) error {
 		jobs := make([]*protocol.ActivatedJob, len(found.Jobs))
 		for i := range jobs {
 			jobs[i] = toActivatedJob(&found.Jobs[i])

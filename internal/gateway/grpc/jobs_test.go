@@ -66,11 +66,20 @@ func TestPriorityLeaseAndBusinessID(t *testing.T) {
 }
 
 func TestStreamContinuesAfterAnActivationTimesOut(t *testing.T) {
-	var hasTimedOut atomic.Bool
+	checkStreamContinuesAfter(t, rest.NewProblem(http.StatusGatewayTimeout, rest.TitleDeadlineExceeded, "injected"))
+}
+
+func TestStreamContinuesAfterAnActivationIsRefused(t *testing.T) {
+	checkStreamContinuesAfter(t, rest.NewProblem(http.StatusServiceUnavailable, rest.TitleResourceExhausted, "injected"))
+}
+
+// checkStreamContinuesAfter fails the first activation of a stream with a problem, and expects a job all the same.
+func checkStreamContinuesAfter(t *testing.T, problem *rest.Problem) {
+	var hasFailed atomic.Bool
 	s := openWith(t, tutti.Options{}, gateway.Options{}, func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if r.URL.Path == "/v2/jobs/activation" && !hasTimedOut.Swap(true) {
-				rest.WriteProblem(w, r, rest.NewProblem(http.StatusGatewayTimeout, rest.TitleDeadlineExceeded, "injected"))
+			if r.URL.Path == "/v2/jobs/activation" && !hasFailed.Swap(true) {
+				rest.WriteProblem(w, r, problem)
 				return
 			}
 			next.ServeHTTP(w, r)
@@ -82,8 +91,8 @@ func TestStreamContinuesAfterAnActivationTimesOut(t *testing.T) {
 	instance := s.start("picking", "")
 	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ctx,
 		&protocol.StreamActivatedJobsRequest{Type: "take", Timeout: 60_000}))
-	if j := must[*protocol.ActivatedJob](t)(stream.Recv()); j.ProcessInstanceKey != instance || !hasTimedOut.Load() {
-		t.Errorf("got a job of instance %d, want one of %d after a timeout", j.ProcessInstanceKey, instance)
+	if j := must[*protocol.ActivatedJob](t)(stream.Recv()); j.ProcessInstanceKey != instance || !hasFailed.Load() {
+		t.Errorf("got a job of instance %d, want one of %d after the failure", j.ProcessInstanceKey, instance)
 	}
 }
 

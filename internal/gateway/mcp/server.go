@@ -106,7 +106,8 @@ func (c *call) send(method, path string, body []byte) (*local.Response, error) {
 // authenticate returns nil if the API accepts the caller's credentials, and otherwise its response. That includes the
 // 503 for credentials that cannot be checked at the moment.
 func (c *call) authenticate() (rejection *local.Response, err error) {
-	response, err := c.send(http.MethodGet, "/topology", nil)
+	probe := call{local.WithCallerResult(c.ctx, new(string)), c.api, c.header}
+	response, err := probe.send(http.MethodGet, "/topology", nil)
 	if err != nil || response.Code == http.StatusOK || response.Code == http.StatusForbidden {
 		return nil, err
 	}

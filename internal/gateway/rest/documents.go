@@ -40,6 +40,7 @@ func (dh documentHandlers) register(h *contract.Handlers) {
 		if err != nil {
 			return err
 		}
+		defer documents.ReleaseIfMissing(ctx, in.DocumentID)
 		return documentProblem(dh.deleteVisible(ctx, documents, in.DocumentID), in.DocumentID)
 	}
 	h.CreateDocumentLink = dh.createDocumentLink

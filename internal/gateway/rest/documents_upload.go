@@ -42,6 +42,7 @@ type uploadForm struct {
 	tenants  []string // of all its documents
 
 	hasChosenID bool
+	stored      []cluster.StoredDocument
 }
 
 func (u *uploadForm) discard() {
@@ -75,6 +76,11 @@ func (dh documentHandlers) createDocument(
 	}
 	defer u.discard()
 	u.hasChosenID = given
+	finish, err := dh.reserveUpload(ctx, documents, u)
+	if err != nil {
+		return nil, err
+	}
+	defer finish()
 	d, err := dh.storeDocument(ctx, documents, id, u, 0)
 	if err != nil {
 		return nil, err
@@ -100,6 +106,11 @@ func (dh documentHandlers) createDocuments(
 		return nil, invalidField("metadataList", fmt.Sprintf("must have one entry for each file, found %d for %d files",
 			len(u.metadata), len(u.files)))
 	}
+	finish, err := dh.reserveUpload(ctx, documents, u)
+	if err != nil {
+		return nil, err
+	}
+	defer finish()
 	out = &contract.WithStatus[contract.DocumentCreationBatchResponse]{
 		Status: http.StatusCreated,
 		Body:   &contract.DocumentCreationBatchResponse{},
@@ -288,6 +299,12 @@ func (dh documentHandlers) storeDocument(
 	if at, ok := m.ExpiresAt.Get(); ok {
 		metadata.ExpiresAt = max(at.UnixMilli(), 1) // 0 means no expiry
 	}
+	if dh.api.countsDocuments { // a canceled request could store the document without counting it
+		ctx = context.WithoutCancel(ctx)
+	}
 	d, err := documents.Commit(ctx, f.draft, metadata)
+	if err == nil {
+		u.stored = append(u.stored, cluster.StoredDocument{ID: id, Bytes: u.quotaBytes(i), ExpiresAt: d.ExpiresAt})
+	}
 	return d, documentProblem(err, id)
 }

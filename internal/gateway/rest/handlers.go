@@ -14,21 +14,23 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster/maintenance"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/quota"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
 // API implements the contract's operations on a cluster. Larger groups of handlers have their own types.
 type API struct {
-	cluster        *cluster.Cluster
-	reader         *search.Reader
-	unrestricted   *search.View // view without permission or tenant filters
-	options        APIOptions
-	passwords      *passwordVerifier
-	denials        sharedDenialLimiter
-	views          viewCache
-	setupKey       string       // required to create the first administrator; empty disables setup
-	outageLoggedAt atomic.Int64 // Unix time of the last identity provider warning
+	cluster         *cluster.Cluster
+	reader          *search.Reader
+	unrestricted    *search.View // view without permission or tenant filters
+	options         APIOptions
+	passwords       *passwordVerifier
+	denials         sharedDenialLimiter
+	views           viewCache
+	countsDocuments bool         // some owner has a quota of document bytes
+	setupKey        string       // required to create the first administrator; empty disables setup
+	outageLoggedAt  atomic.Int64 // Unix time of the last identity provider warning
 }
 
 // APIOptions configures an API.
@@ -46,6 +48,9 @@ type APIOptions struct {
 	Tenants         bool // multi-tenancy is enabled
 
 	MinPasswordLength int // in characters, for passwords that callers choose
+
+	Quotas       quota.Config  // those of the cluster
+	QuotaMetrics quota.Metrics // required with Quotas
 
 	AnalyticsByAssignee bool // analytics include user task times per assignee
 
@@ -84,6 +89,7 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 		options:      o,
 		passwords:    newPasswordVerifier(c.Directory, o.Logger),
 	}
+	a.countsDocuments = o.Quotas.Has(quota.DocumentBytes)
 	c.OnBatchSearches(a.batches().startSearches)
 	return a
 }
@@ -159,6 +165,9 @@ func orEmptyObject(doc []byte) contract.JSON {
 func commandProblem(err error) error {
 	var r *engine.Rejection
 	if errors.As(err, &r) {
+		if r.Quota != nil {
+			return resourceExhausted(r.Message)
+		}
 		return &Problem{Status: statusByCode[r.Code], Title: string(r.Code), Detail: r.Message}
 	}
 	if errors.Is(err, cluster.ErrStopped) {

@@ -53,7 +53,8 @@ func withCheck[I, O any](
 }
 
 // checkTenant rejects a missing or unknown tenant. Without multi-tenancy, the tenant may be omitted. For callers with
-// restricted access the engine checks membership instead, which does not reveal whether a tenant exists.
+// restricted access the engine checks membership instead, which does not reveal whether a tenant exists. It also
+// counts the request against the tenant's request rate.
 func (a *API) checkTenant(ctx context.Context, id string) error {
 	switch {
 	case !a.options.Tenants:
@@ -67,7 +68,7 @@ func (a *API) checkTenant(ctx context.Context, id string) error {
 		a.cluster.Directory().Container(identity.Ref{Type: identity.TypeTenant, ID: id}) == nil:
 		return invalidField("tenantId", fmt.Sprintf("must name a tenant that exists, but is '%s'", id))
 	}
-	return nil
+	return countAgainstTenant(ctx, id)
 }
 
 // activationTenants returns the tenants to activate jobs for: the listed ones or, with the ASSIGNED filter, the

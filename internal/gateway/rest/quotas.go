@@ -1,0 +1,180 @@
+package rest
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/gateway/local"
+	"github.com/tutti-io/tutti/internal/quota"
+)
+
+// requestKind describes how the requests of an operation or console route count against request rates.
+type requestKind struct {
+	class            quota.Class
+	namesTenant      bool // its handler calls checkTenant with the tenant in the body
+	obeysHeader      bool // tenantHeader restricts its result
+	isAdministration bool // administrators have no limit
+}
+
+// workOperations are the operations that running instances need in order to finish.
+var workOperations = []string{
+	"activateJobs", "completeJob", "failJob", "throwJobError", "updateJob", "createAgentInstance", "updateAgentInstance",
+	"activateAdHocSubProcessActivities", "createElementInstanceVariables", "resolveIncident",
+	"resolveProcessInstanceIncidents", "cancelProcessInstance", "resumeProcessInstance", "resolveSecrets",
+}
+
+var administrationTags = []string{"Audit Log", "Backup", "Clock", "Cluster", "Exporting", "Recovery", "System"}
+
+func kindOfOperation(op *contract.Operation) requestKind {
+	k := requestKind{class: quota.General, obeysHeader: op.EventuallyConsistent && !directoryTags[op.Tag]}
+	switch {
+	case op.ID == "getAuthentication":
+		k.class = quota.Login
+	case op.Tag == "Message" || op.Tag == "Signal":
+		k.class, k.namesTenant = quota.Message, true
+	case op.Tag == "User task" || op.Tag == "Document" || slices.Contains(workOperations, op.ID):
+		k.class = quota.Work
+	case slices.Contains([]string{"createProcessInstance", "evaluateConditionals", "evaluateDecision",
+		"createDeployment"}, op.ID):
+		k.namesTenant = true
+	}
+	k.isAdministration = directoryTags[op.Tag] && op.Tag != "Secret" || slices.Contains(administrationTags, op.Tag)
+	return k
+}
+
+// kindOfConsoleRoute classifies a path below /console/.
+func kindOfConsoleRoute(path string) requestKind {
+	switch route, _, _ := strings.Cut(path, "/"); route {
+	case "permissions":
+		return requestKind{class: quota.Login, isAdministration: true}
+	case "identity", "nodes", "exporters":
+		return requestKind{class: quota.General, isAdministration: true}
+	case "tasks":
+		return requestKind{class: quota.Work}
+	}
+	return requestKind{class: quota.General}
+}
+
+// RateLimiter enforces the quotas of request rates. gRPC, MCP and webhooks call the REST handler, so it covers them.
+type RateLimiter struct {
+	api   *API
+	rates *quota.Rates // nil if no rate is limited
+	now   func() time.Time
+}
+
+// NewRateLimiter returns the limiter for the quotas of a. now is the clock by which requests become available again.
+func NewRateLimiter(a *API, now func() time.Time) *RateLimiter {
+	return &RateLimiter{api: a, rates: quota.NewRates(&a.options.Quotas), now: now}
+}
+
+// Authenticate is API.Authenticate followed by the limit, which applies before the body is read.
+func (l *RateLimiter) Authenticate(op *contract.Operation, next http.Handler) http.Handler {
+	if l.rates == nil {
+		return l.api.Authenticate(op, next)
+	}
+	kind := kindOfOperation(op)
+	return l.api.Authenticate(op, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if local.CallerResultFrom(r.Context()) != nil { // a gateway only verifies the credentials of a later request
+			next.ServeHTTP(w, r)
+			return
+		}
+		l.serve(w, r, requestInfoFrom(r.Context()).principal, kind, next)
+	}))
+}
+
+// Console limits the requests for the console's own routes, and passes all others to next.
+func (l *RateLimiter) Console(next http.Handler) http.Handler {
+	if l.rates == nil {
+		return next
+	}
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		path, ok := strings.CutPrefix(r.URL.Path, "/console/")
+		if !ok {
+			next.ServeHTTP(w, r)
+		} else if principal, problem := l.api.requireCaller(r); problem != nil {
+			setSecurityHeaders(w.Header())
+			WriteProblem(w, r, problem)
+		} else {
+			l.serve(w, r, principal, kindOfConsoleRoute(path), next)
+		}
+	})
+}
+
+// namedTenantKey is the context key of a func(tenant string) *Problem that counts the request against its tenant.
+type namedTenantKey struct{}
+
+// serve counts a request and passes it to next, or refuses it.
+func (l *RateLimiter) serve(
+	w http.ResponseWriter, r *http.Request, principal identity.Principal, kind requestKind, next http.Handler,
+) {
+	if l.isExempt(principal, kind) {
+		next.ServeHTTP(w, r)
+		return
+	}
+	access := l.api.cluster.Access(principal)
+	caller, tenants, hasChoice := engine.QuotaOwner(principal), []string{engine.DefaultTenant}, l.api.options.Tenants
+	if access != nil && l.api.options.Tenants {
+		_, tenants = access.Tenants()
+		if hasChoice = len(tenants) > 1; len(tenants) == 0 {
+			tenants = []string{""}
+		}
+	}
+	// narrow ignores a tenant that the caller does not belong to, so that nobody can use up another tenant's quota.
+	narrow := func(own []string, id string) []string {
+		if access != nil && id != "" && access.HasTenant(id) || access == nil && kind.namesTenant {
+			return []string{id}
+		}
+		return own
+	}
+	switch own := tenants; {
+	case hasChoice && kind.namesTenant: // the tenant is known only when the body has been read
+		tenants = nil
+		r = r.WithContext(context.WithValue(r.Context(), namedTenantKey{}, func(id string) *Problem {
+			return l.take(kind.class, "", narrow(own, id))
+		}))
+	case hasChoice && kind.obeysHeader:
+		tenants = narrow(own, r.Header.Get(tenantHeader))
+	}
+	if problem := l.take(kind.class, caller, tenants); problem != nil {
+		setSecurityHeaders(w.Header())
+		WriteProblem(w, r, problem)
+		return
+	}
+	next.ServeHTTP(w, r)
+}
+
+// isExempt reports whether a request counts against no quota.
+func (l *RateLimiter) isExempt(principal identity.Principal, kind requestKind) bool {
+	switch {
+	case principal.Role != "": // of the built-in components' requests, only those of webhooks have an outside sender
+		return principal.Role != ConnectorRole || !kind.namesTenant
+	case principal.ID == "" && l.api.options.Protected: // a public operation, which must not use up a tenant's quota
+		return true
+	}
+	return kind.isAdministration && isAdmin(l.api, principal)
+}
+
+func (l *RateLimiter) take(class quota.Class, caller quota.Owner, tenants []string) *Problem {
+	refusal := l.rates.Take(l.now(), class, caller, tenants)
+	if refusal == nil {
+		return nil
+	}
+	l.api.options.QuotaMetrics.Count(refusal)
+	return resourceExhausted(refusal.Message())
+}
+
+// countAgainstTenant counts a request against the tenant in its body, if RateLimiter has not counted it yet.
+func countAgainstTenant(ctx context.Context, id string) error {
+	if count, ok := ctx.Value(namedTenantKey{}).(func(string) *Problem); ok {
+		if problem := count(id); problem != nil {
+			return problem
+		}
+	}
+	return nil
+}
