@@ -63,6 +63,7 @@ test-postgres: postgres ## Run the read model's and the gateways' tests on Postg
 	$(GO) test -short -tags integration -timeout 30m $(addprefix ./internal/gateway/,rest grpc mcp console) \
 		./internal/readmodel/... ./internal/postgres/readmodel ./internal/postgres/pgtest
 	$(GO) test -tags integration -run '^Test($(SERVER_TESTS))' ./internal/cli/servercmd
+	$(GO) test -tags integration -run '^TestQuota(sHold|OfDocumentBytes)' .
 
 .PHONY: test-servers
 test-servers: ## Install Kafka (needs Maven), SeaweedFS (needs micromamba) and Azurite (needs npm) into bin/ for the integration tests
@@ -84,7 +85,11 @@ bench: build ## Benchmark a temporary server and print the result as JSON
 
 .PHONY: bench-cluster
 bench-cluster: build postgres ## Measure one to six nodes on PostgreSQL, a handover and a failover (needs Linux)
-	$(GO) test -tags integration -run '^$$' -bench . -benchtime 1x -timeout 1h ./test/scale $(ARGS)
+	$(GO) test -tags integration -run '^$$' -bench . -skip Quota -benchtime 1x -timeout 1h ./test/scale $(ARGS)
+
+.PHONY: bench-quotas
+bench-quotas: build ## Measure a tenant's latency while another tenant floods the server, with and without a quota
+	$(GO) test -tags integration -run '^$$' -bench Quota -benchtime 1x -v -timeout 1h ./test/scale $(ARGS)
 
 # Which searches to measure: Distributions, Typical, Console or Fields; empty for all. The database stays in MILLION.
 SEARCHES ?=

@@ -38,27 +38,32 @@ func startDatabase(b *testing.B) string {
 // startNodes starts a balanced cluster with 13 partitions, or a single node if database is empty.
 func startNodes(b *testing.B, database string, count int) (nodes []node) {
 	for range count {
-		data := b.TempDir()
-		cmd := exec.Command(*binary, "serve", "--database", database, "--data", data, "--partitions", "13",
-			"--listen", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc", "off")
-		log, err := cmd.StderrPipe()
-		check(b, err)
-		check(b, cmd.Start())
-		b.Cleanup(func() { _, _ = cmd.Process.Kill(), cmd.Wait() })
-		lines, ready := bufio.NewScanner(log), regexp.MustCompile(`Ready.* management=(\S+) .*api=(\S+)`)
-		for !ready.MatchString(lines.Text()) {
-			if !lines.Scan() {
-				b.Fatal("the server has not started")
-			}
-		}
-		addresses := ready.FindStringSubmatch(lines.Text())
-		nodes = append(nodes, node{Process: cmd.Process, management: addresses[1], api: addresses[2], data: data})
-		go printProblems(lines)
+		nodes = append(nodes, startNode(b, "--database", database, "--partitions", "13"))
 	}
 	for nodes[0].post("/cluster/v2/rebalance", "{}") == http.StatusGatewayTimeout {
 		b.Log("still rebalancing")
 	}
 	return nodes
+}
+
+// startNode starts a server with additional flags and waits until it is ready.
+func startNode(b *testing.B, flags ...string) node {
+	data := b.TempDir()
+	cmd := exec.Command(*binary, append([]string{"serve", "--data", data, "--listen", "127.0.0.1:0",
+		"--management", "127.0.0.1:0", "--grpc", "off"}, flags...)...)
+	log, err := cmd.StderrPipe()
+	check(b, err)
+	check(b, cmd.Start())
+	b.Cleanup(func() { _, _ = cmd.Process.Kill(), cmd.Wait() })
+	lines, ready := bufio.NewScanner(log), regexp.MustCompile(`Ready.* management=(\S+) .*api=(\S+)`)
+	for !ready.MatchString(lines.Text()) {
+		if !lines.Scan() {
+			b.Fatal("the server has not started")
+		}
+	}
+	addresses := ready.FindStringSubmatch(lines.Text())
+	go printProblems(lines)
+	return node{Process: cmd.Process, management: addresses[1], api: addresses[2], data: data}
 }
 
 func printProblems(log *bufio.Scanner) {
