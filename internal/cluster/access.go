@@ -41,10 +41,11 @@ func (c *accessCache) put(d *identity.Directory, principal string, a *identity.A
 // Access returns the current permissions of a caller, or nil if they are unrestricted. The result is cached until the
 // directory changes.
 func (c *Cluster) Access(principal identity.Principal) *identity.Access {
-	if c.opts.Checks == (identity.Checks{}) && principal.APIToken == "" {
+	d := c.Directory()
+	if c.opts.Checks == (identity.Checks{}) && principal.APITokenID == "" && !d.IsDisabled(principal.Ref) {
 		return nil
 	}
-	d, key := c.Directory(), callerKey(principal)
+	key := callerKey(principal)
 	if a := c.accessCache.get(d, key); a != nil {
 		return a
 	}
@@ -58,7 +59,7 @@ func (c *Cluster) Access(principal identity.Principal) *identity.Access {
 func (m *member) forwardedCaller(
 	ctx context.Context, principal identity.Principal, checks identity.Checks,
 ) engine.Caller {
-	if principal.APIToken != "" && m.c.Directory().APIToken(principal.APIToken) == nil {
+	if principal.APITokenID != "" && m.c.Directory().APIToken(principal.APITokenID) == nil {
 		_ = m.c.WaitApplied(ctx) // the token may be new; on failure, the caller has no permissions
 	}
 	caller := engine.Caller{Principal: principal}
@@ -81,8 +82,8 @@ func callerKey(principal identity.Principal) string {
 	if principal.Role != "" {
 		key = strconv.AppendQuote(append(key, 'p'), principal.Role)
 	}
-	if principal.APIToken != "" {
-		key = strconv.AppendQuote(append(key, 't'), principal.APIToken)
+	if principal.APITokenID != "" {
+		key = strconv.AppendQuote(append(key, 't'), principal.APITokenID)
 	}
 	if principal.Groups != nil {
 		key = append(key, 'g')

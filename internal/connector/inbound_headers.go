@@ -7,13 +7,14 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // visibleHeaders returns the request headers that a model's expressions may read, with lower-case names.
 //
 // Browsers and authenticating proxies attach a user's credentials to every request for the console's host. Cookies are
-// therefore omitted, and Basic credentials and tokens of the server's own issuer are masked. Masking only the result
-// would not be enough, because an expression can transform a value or branch on it.
+// therefore omitted, and Basic credentials, API tokens and tokens of the server's own issuer are masked. Masking only
+// the result would not be enough, because an expression can transform a value or branch on it.
 func visibleHeaders(header http.Header, ownIssuer string) feel.Value {
 	var entries []feel.Entry
 	for name, values := range header {
@@ -26,7 +27,7 @@ func visibleHeaders(header http.Header, ownIssuer string) feel.Value {
 			switch at := strings.LastIndexByte(value, ' ') + 1; {
 			case name == "Authorization" && strings.EqualFold(scheme, "Basic"):
 				masked[i] = scheme + " " + redacted
-			case ownIssuer != "" && claimedIssuer(value[at:]) == ownIssuer:
+			case identity.APITokenID(value[at:]) != "" || ownIssuer != "" && claimedIssuer(value[at:]) == ownIssuer:
 				masked[i] = value[:at] + redacted
 			default:
 				masked[i] = value

@@ -26,6 +26,7 @@ func TestWebhookExpressionsNeverSeeUserCredentials(t *testing.T) {
 		{"authorization", "Bearer " + tokenOf(issuer), `"Bearer ***"`},
 		{"x-forwarded-access-token", tokenOf(issuer), `"***"`},
 		{"authorization", "Bearer " + tokenOf("https://shop.test"), `"Bearer ` + tokenOf("https://shop.test") + `"`},
+		{"authorization", "Bearer tutti_abcdefghijklmnop_ABCDEFGHIJKLMNOPQRSTUVWXYZ", `"Bearer ***"`},
 		{"authorization", "Bearer key", `"Bearer key"`},
 	} {
 		o.expect("GET p?name="+c.name, "", `200 application/json {"seen":`+c.want+`}`, c.name, c.value)

@@ -53,7 +53,7 @@ var allowedImports = map[string][]string{
 	"client/clientotel":    {"client"},
 	"internal/cli/catalog": {},
 	"internal/config":      {"internal/gateway/basepath", "internal/quota"},
-	"internal/connector": {"client", "bpmn", "feel", "internal/auth/oidc", "internal/secret",
+	"internal/connector": {"client", "bpmn", "feel", "internal/auth/identity", "internal/auth/oidc", "internal/secret",
 		"internal/secretstore", "internal/fairshare"},
 	"internal/diagnostic":         {"internal/xmlread"},
 	"internal/engine/reference":   {"bpmn", "feel"},

@@ -14,7 +14,7 @@ type Principal struct {
 	Role   string    // role of a built-in component, such as the connector runtime; empty otherwise
 	Tool   string    // the MCP tool that made the request, for the audit log; it grants nothing
 
-	APIToken string // id of the API token with which the user authenticated; empty otherwise
+	APITokenID string // empty unless the user authenticated with an API token
 }
 
 // Profile lists a principal's direct and inherited memberships.
@@ -23,19 +23,22 @@ type Profile struct {
 	owners                 []Ref    // the principal first, then every owner whose authorizations it inherits
 	usesToken              bool
 	token                  *APIToken // nil if usesToken is false or the token was revoked
-	isRevoked              bool      // the user is disabled or the token was revoked
+	isBlocked              bool
 }
+
+// IsBlocked reports whether the principal is a disabled user or uses a revoked API token.
+func (p *Profile) IsBlocked() bool { return p.isBlocked }
 
 // IsAdmin reports whether the principal has the role admin. An API token with restrictions does not count.
 func (p *Profile) IsAdmin() bool {
-	return slices.Contains(p.Roles, Admin) && !p.isRevoked && !p.token.IsRestricted()
+	return slices.Contains(p.Roles, Admin) && !p.isBlocked && !p.token.IsRestricted()
 }
 
 // Profile resolves the memberships of p. Groups are inherited through mapping rules, roles through both, and tenants
 // through all three. An API token can restrict the tenants.
 func (d *Directory) Profile(p Principal) *Profile {
-	out := &Profile{owners: []Ref{p.Ref}, usesToken: p.APIToken != "", token: d.APIToken(p.APIToken)}
-	out.isRevoked = d.IsDisabled(p.Ref) || out.usesToken && out.token == nil
+	out := &Profile{owners: []Ref{p.Ref}, usesToken: p.APITokenID != "", token: d.APIToken(p.APITokenID)}
+	out.isBlocked = d.IsDisabled(p.Ref) || out.usesToken && out.token == nil
 	for _, id := range p.Rules {
 		out.owners = append(out.owners, Ref{TypeMappingRule, id})
 	}
@@ -83,62 +86,48 @@ type Checks struct {
 
 // Access holds the effective permissions of one caller. The zero value grants no permissions.
 type Access struct {
-	user          string // username; empty for a client
-	usesToken     bool   // the user authenticated with an API token
-	groups        []string
-	grants        []*Authorization
-	unrestricted  bool     // authorization checks are disabled
-	checksTenants bool     // tenant checks are enabled
-	tenants       []string // sorted ids
+	user                string // username; empty for a client
+	usesToken           bool   // the user authenticated with an API token
+	groups              []string
+	grants              []*Authorization
+	skipsAuthorizations bool     // authorization checks are disabled
+	checksTenants       bool     // tenant checks are enabled
+	tenants             []string // sorted ids
 }
 
 // Access collects the authorizations of a principal and of its groups, roles and mapping rules. It returns nil, which
 // means unrestricted, if all checks are disabled. The restrictions of an API token apply even then.
 func (d *Directory) Access(p *Profile, c Checks) *Access {
 	switch {
-	case p.isRevoked:
+	case p.isBlocked:
 		return &Access{checksTenants: c.Tenants, tenants: p.Tenants} // without grants
 	case c == (Checks{}) && !p.token.IsRestricted():
 		return nil
 	}
 	a := &Access{
-		usesToken: p.usesToken, groups: p.Groups, grants: d.EffectiveGrants(p), unrestricted: !c.Authorizations,
+		usesToken: p.usesToken, groups: p.Groups, grants: d.EffectiveGrants(p), skipsAuthorizations: !c.Authorizations,
 		checksTenants: c.Tenants || p.token != nil && len(p.token.Tenants) > 0, tenants: p.Tenants,
 	}
 	if p.owners[0].Type == TypeUser {
 		a.user = p.owners[0].ID
 	}
-	if a.unrestricted && p.token != nil && len(p.token.Scopes) > 0 { // the owner has all permissions
-		a.unrestricted, a.grants = false, nil
-		for _, s := range p.token.Scopes {
-			a.grants = append(a.grants, &Authorization{Resource: s.Resource, ID: s.ID, Permissions: s.Permissions})
-		}
+	if a.skipsAuthorizations && p.token.IsRestricted() {
+		a.skipsAuthorizations, a.grants = false, p.token.restrict(allGrants)
 	}
 	return a
 }
 
-// EffectiveGrants returns the authorizations of a principal and of its groups, roles and mapping rules, as far as they
-// are within the scopes of its API token.
+// EffectiveGrants returns the authorizations of a principal and of its groups, roles and mapping rules, as far as its
+// API token may use them.
 func (d *Directory) EffectiveGrants(p *Profile) (grants []*Authorization) {
 	for _, owner := range p.owners {
 		grants = append(grants, d.Grants(owner)...)
 	}
-	if p.token == nil || len(p.token.Scopes) == 0 {
-		return grants
-	}
-	var restricted []*Authorization
-	for _, grant := range grants {
-		for _, scope := range p.token.Scopes {
-			if part := scope.Restrict(grant); part != nil {
-				restricted = append(restricted, part)
-			}
-		}
-	}
-	return restricted
+	return p.token.restrict(grants)
 }
 
 // ChecksAuthorizations reports whether operations require authorizations. a may be nil.
-func (a *Access) ChecksAuthorizations() bool { return a != nil && !a.unrestricted }
+func (a *Access) ChecksAuthorizations() bool { return a != nil && !a.skipsAuthorizations }
 
 // Caller returns the caller's username (empty for a client) and group ids.
 func (a *Access) Caller() (username string, groups []string) { return a.user, a.groups }
@@ -158,7 +147,7 @@ func (a *Access) HasTenant(tenant string) bool {
 // HasPermission reports whether the caller has a permission on a resource. Pass All as the id to require the permission
 // on every resource of the type.
 func (a *Access) HasPermission(permission Permission, resource Resource, id string) bool {
-	if a.unrestricted {
+	if a.skipsAuthorizations {
 		return true
 	}
 	for _, g := range a.grants {
@@ -188,10 +177,10 @@ type Task struct {
 // Permits reports whether the caller satisfies rule for s. If s does not exist, the permission on any resource of the
 // type is enough, so that such callers get 404 instead of 403.
 func (a *Access) Permits(rule Rule, s Subject) bool {
-	if rule.Public || rule.Authenticated || a.unrestricted {
+	if rule.Public || rule.Authenticated || a.skipsAuthorizations {
 		return true
 	}
-	if rule.Self && a.user != "" && !a.usesToken && (s.ID == a.user || s.ID == "") {
+	if rule.AllowsSelf && a.user != "" && !a.usesToken && (s.ID == a.user || s.ID == "") {
 		return true
 	}
 	counts := func(p Permission) bool { return s.Only == nil || slices.Contains(s.Only, p) }
@@ -230,7 +219,7 @@ func (a *Access) matchesTaskProperty(t *Task, property string) bool {
 // PermittedIDs reports whether the caller has a permission on all resources of a type. If not, ids lists the resources
 // on which it does, sorted.
 func (a *Access) PermittedIDs(permission Permission, resource Resource) (all bool, ids []string) {
-	if a.unrestricted {
+	if a.skipsAuthorizations {
 		return true, nil
 	}
 	for _, g := range a.grants {

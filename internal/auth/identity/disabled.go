@@ -29,3 +29,6 @@ func (d *Directory) IsDisabled(r Ref) bool {
 
 // DisabledUsers iterates over all disabled users.
 func (d *Directory) DisabledUsers() iter.Seq[*DisabledUser] { return d.disabled.values() }
+
+// DisabledUserCount returns the number of disabled users.
+func (d *Directory) DisabledUserCount() int { return d.disabled.count }

@@ -12,8 +12,8 @@ type Rule struct {
 	Resource      Resource // otherwise the caller needs one permission in Any on this resource type,
 	Any           []Permission
 	OnTask        []Permission // or one of these on the user task
-	// Self allows users to act on themselves without a permission, unless they use an API token.
-	Self bool
+	// AllowsSelf lets users act on themselves without a permission, unless they use an API token.
+	AllowsSelf bool
 }
 
 // RuleOf returns the rule of an operation id. Every operation in the contract has a rule.
@@ -151,8 +151,9 @@ func parseRules(text string) map[string]Rule {
 		case words[0] == "authenticated":
 			rule = Rule{Authenticated: true}
 		default:
-			rule = Rule{Resource: Resource(words[0]), Any: permissionList(words[1]), Self: slices.Contains(words, "self")}
-			if len(words) > 3 {
+			rule = Rule{Resource: Resource(words[0]), Any: permissionList(words[1])}
+			rule.AllowsSelf = slices.Contains(words, "self")
+			if len(words) > 2 && words[2] == "USER_TASK" {
 				rule.OnTask = permissionList(words[3])
 			}
 		}

@@ -30,6 +30,8 @@ func (r *request) runsWhilePaused() bool {
 	case *globaltables.OpenSession, *globaltables.LogOut, *globaltables.SeedIdentity, *globaltables.CreateAdmin,
 		*globaltables.ConfigureListeners, *audit.RecordDenial:
 		return true
+	case *globaltables.DisableUser, *globaltables.RevokeAPIToken, *globaltables.EndSession, *globaltables.EndUserSessions:
+		return true // an operator may have paused the cluster because of a stolen credential
 	}
 	return r.priority == Internal
 }

@@ -28,10 +28,10 @@ func describeCredentialChange(tx *engine.Tx, cmd engine.Command) (username, desc
 	case *globaltables.EndUserSessions:
 		return c.Username, "all sessions ended"
 	case *globaltables.CreateAPIToken:
-		return c.Token.Username, fmt.Sprintf("API token '%s' created", c.Token.Name)
+		return c.Token.Username, fmt.Sprintf("API token '%s' created, id %s", c.Token.Name, c.Token.ID)
 	case *globaltables.RevokeAPIToken:
 		if token := tx.Globals.Directory().APIToken(c.ID); token != nil {
-			return token.Username, fmt.Sprintf("API token '%s' revoked", token.Name)
+			return token.Username, fmt.Sprintf("API token '%s' revoked, id %s", token.Name, token.ID)
 		}
 	case *globaltables.DisableUser:
 		return c.User.Username, "user disabled"

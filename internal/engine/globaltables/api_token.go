@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
@@ -15,8 +14,9 @@ import (
 const (
 	maxTokens        = 10_000
 	maxTokensPerUser = 50
-	// expiredTokenRetention is how long an expired token stays listed, so that its owner can see why it fails.
-	expiredTokenRetention = 30 * 24 * time.Hour
+	// expiredTokenRetention is how many milliseconds an expired token stays listed, so that its owner can see why it
+	// fails.
+	expiredTokenRetention = 30 * 24 * 60 * 60 * 1000
 )
 
 // CreateAPIToken stores an API token, and removes those that expired long before it was created.
@@ -32,14 +32,14 @@ func (c *CreateAPIToken) Execute(tx *engine.Tx, call engine.Call) (any, *engine.
 	case d.IsDisabled(owner):
 		return nil, engine.Reject(engine.InvalidState, "The user '%s' is disabled. Enable the user first.", owner.ID)
 	}
-	if r := checkToken(d, token, call.Caller.Access); r != nil {
+	if r := checkToken(d, token, call.Caller.Access.ChecksAuthorizations()); r != nil {
 		return nil, r
 	}
 	changes := []identity.Change{{Entry: token}}
 	all, own := 0, 0
 	for other := range d.APITokens() {
 		switch {
-		case other.ExpiresAt < token.CreatedAt-expiredTokenRetention.Milliseconds():
+		case other.ExpiresAt < token.CreatedAt-expiredTokenRetention:
 			changes = append(changes, identity.Change{Entry: other, Deleted: true})
 		case other.Username != owner.ID:
 			all++
@@ -61,38 +61,41 @@ func (c *CreateAPIToken) Execute(tx *engine.Tx, call engine.Call) (any, *engine.
 	return changeDirectory(tx, call, nil, sortChanges(changes)...)
 }
 
-// checkToken rejects an invalid name, and scopes and tenants that the token could not use. creator is the access of the
-// caller, which tells whether the cluster checks authorizations.
-func checkToken(d *identity.Directory, token *identity.APIToken, creator *identity.Access) *engine.Rejection {
+// checkToken rejects an invalid name, and permissions and tenants that the token could not use.
+func checkToken(d *identity.Directory, token *identity.APIToken, checksAuthorizations bool) *engine.Rejection {
 	var errs violations
 	errs.checkNotBlank("name", token.Name)
 	if strings.ContainsFunc(token.Name, unicode.IsControl) {
 		errs = append(errs, "'name' must not contain control characters")
 	}
-	owner := d.Profile(identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: token.Username}})
-	hint := ""
-	if token.Issuer != "" {
-		hint = " without claims: assign it to the user in Tutti, not through the identity provider's groups or a mapping rule"
+	for _, p := range token.Permissions {
+		errs.checkPermissions(p.Resource, p.ID, p.Types)
 	}
-	grants := d.EffectiveGrants(owner)
-	for _, scope := range token.Scopes {
-		if errs.checkPermissions(scope.Resource, scope.ID, scope.Permissions); len(errs) > 0 {
-			break
-		}
-		for _, p := range scope.Permissions {
-			single := identity.Scope{Resource: scope.Resource, ID: scope.ID, Permissions: []identity.Permission{p}}
-			if creator.ChecksAuthorizations() &&
-				!slices.ContainsFunc(grants, func(a *identity.Authorization) bool { return single.Restrict(a) != nil }) {
-				errs = append(errs, fmt.Sprintf("'permissions' contains %s on '%s' of type %s, which '%s' does not have%s",
-					p, scope.ID, scope.Resource, token.Username, hint))
-				break
+	if len(errs) > 0 {
+		return errs.rejection()
+	}
+	owner := d.Profile(identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: token.Username}})
+	grants, lacks := d.EffectiveGrants(owner), fmt.Sprintf("which '%s' does not have", token.Username)
+	if token.Issuer != "" {
+		lacks = fmt.Sprintf("which is not assigned to '%s' in Tutti (an API token gets nothing from the identity "+
+			"provider's groups or from mapping rules)", token.Username)
+	}
+	for _, p := range token.Permissions {
+		for _, permission := range p.Types {
+			one := identity.TokenPermission{Resource: p.Resource, ID: p.ID, Types: []identity.Permission{permission}}
+			found := fmt.Sprintf("'permissions' contains %s on '%s' of type %s, ", permission, p.ID, p.Resource)
+			switch {
+			case len(token.Tenants) > 0 && identity.ChangesWholeCluster(p.Resource, permission):
+				errs = append(errs, found+"which affects all tenants: remove it or 'tenantIds'")
+			case checksAuthorizations &&
+				!slices.ContainsFunc(grants, func(a *identity.Authorization) bool { return one.Intersect(a) != nil }):
+				errs = append(errs, found+lacks)
 			}
 		}
 	}
 	for _, tenant := range token.Tenants {
 		if !slices.Contains(owner.Tenants, tenant) {
-			errs = append(errs, fmt.Sprintf("'tenantIds' contains '%s', which '%s' does not have%s",
-				tenant, token.Username, hint))
+			errs = append(errs, fmt.Sprintf("'tenantIds' contains '%s', %s", tenant, lacks))
 		}
 	}
 	return errs.rejection()

@@ -95,7 +95,7 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 	return errs.rejection()
 }
 
-// checkPermissions checks the resource id and the permissions of an authorization, or of a scope of an API token.
+// checkPermissions checks the resource id and the permissions of an authorization or of an API token.
 func (v *violations) checkPermissions(resource identity.Resource, id string, permissions []identity.Permission) {
 	if id != identity.All && strings.Contains(id, identity.All) {
 		*v = append(*v, "'resourceId' does not support partial wildcards, but is '"+id+

@@ -12,14 +12,13 @@ import (
 )
 
 // changeDirectory applies identity changes on all partitions and then responds with value. With authorization enabled
-// it rejects removing or disabling the last administrator, because nobody could then manage the cluster.
+// it rejects removing the last enabled administrator, because nobody could then manage the cluster.
 func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...identity.Change) (any, *engine.Rejection) {
 	next := tx.Globals.Directory().With(changes...)
-	if call.Caller.Access != nil && slices.ContainsFunc(changes, canRemoveAdmin) &&
+	if call.Caller.Access != nil && slices.ContainsFunc(changes, endsMembership) &&
 		tx.Globals.Directory().HasEnabledAdmin() && !next.HasEnabledAdmin() {
 		return nil, engine.Reject(engine.InvalidState,
-			"The last administrator cannot be removed or disabled. Assign the role '%s' to another user or client first.",
-			identity.Admin)
+			"The last administrator cannot be removed. Assign the role '%s' to another user or client first.", identity.Admin)
 	}
 	value, rejection := replicate(tx, call, value, identityRows(changes)...)
 	tx.Globals.SetDirectory(next)
@@ -37,14 +36,9 @@ func identityRows(changes []identity.Change) []state.Row {
 	return rows
 }
 
-func canRemoveAdmin(c identity.Change) bool {
-	switch c.Entry.(type) {
-	case *identity.Membership:
-		return c.Deleted
-	case *identity.DisabledUser:
-		return !c.Deleted
-	}
-	return false
+func endsMembership(c identity.Change) bool {
+	_, is := c.Entry.(*identity.Membership)
+	return is && c.Deleted
 }
 
 // sortChanges sorts changes by row, because the directory's iterators have no fixed order.

@@ -5,6 +5,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
+const maxDisabledUsers = 100_000
+
 // DisableUser disables a user and ends the user's sessions.
 type DisableUser struct {
 	User       identity.DisabledUser
@@ -14,6 +16,7 @@ type DisableUser struct {
 // Execute implements engine.Command.
 func (c *DisableUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
 	d, user := tx.Globals.Directory(), identity.Ref{Type: identity.TypeUser, ID: c.User.Username}
+	change := identity.Change{Entry: &c.User}
 	switch {
 	case !c.IsExternal && d.User(user.ID) == nil:
 		return nil, rejectMissing(user)
@@ -21,8 +24,14 @@ func (c *DisableUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 		return nil, nil
 	case call.Caller.Ref == user:
 		return nil, engine.Reject(engine.InvalidState, "You cannot disable yourself. Ask another administrator.")
+	case d.DisabledUserCount() >= maxDisabledUsers:
+		return nil, engine.Reject(engine.InvalidState,
+			"The cluster has reached the limit of %d disabled users. Delete or enable some first.", maxDisabledUsers)
+	case d.HasEnabledAdmin() && !d.With(change).HasEnabledAdmin(): // also without access checks, which may be turned on
+		return nil, engine.Reject(engine.InvalidState,
+			"The last administrator cannot be disabled. Assign the role '%s' to another user or client first.", identity.Admin)
 	}
-	return changeDirectory(tx, call, nil, append(sessionDeletions(d, user.ID), identity.Change{Entry: &c.User})...)
+	return changeDirectory(tx, call, nil, append(sessionDeletions(d, user.ID), change)...)
 }
 
 // EnableUser reverses DisableUser, except that the ended sessions stay ended.

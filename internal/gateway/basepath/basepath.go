@@ -30,6 +30,9 @@ func Parse(text string) (string, error) {
 	return prefix, nil
 }
 
+// tuttiAPI is the path of Tutti's own operations. It must not be mistaken for /v1 below the context path /tutti.
+const tuttiAPI = "/tutti/v1/"
+
 type contextKey struct{}
 
 // Of returns the prefix below which the client addressed the server: "" or a path such as "/tutti".
@@ -53,7 +56,8 @@ func Handler(contextPath string, proxies []netip.Prefix, next http.Handler) http
 			return
 		}
 		handler := next
-		if contextPath != "" && strings.HasPrefix(r.URL.Path+"/", contextPath+"/") {
+		if contextPath != "" && strings.HasPrefix(r.URL.Path+"/", contextPath+"/") &&
+			!strings.HasPrefix(r.URL.Path, tuttiAPI) {
 			// Some proxies send the header without removing the prefix.
 			prefix, handler = strings.TrimSuffix(prefix, contextPath)+contextPath, http.StripPrefix(contextPath, next)
 			if r.URL.Path == contextPath {

@@ -18,6 +18,9 @@ func TestHandler(t *testing.T) {
 	for _, c := range []struct{ from, header, path, want string }{
 		{"192.0.2.1", "", "/tutti/v2/groups/a%2Fb", "200 [/tutti] /v2/groups/a%2Fb"},
 		{"192.0.2.1", "", "/v2/topology", "200 [] /v2/topology"},
+		{"192.0.2.1", "", "/tutti/v1/api-tokens", "200 [] /tutti/v1/api-tokens"},
+		{"192.0.2.1", "", "/tutti/tutti/v1/api-tokens", "200 [/tutti] /tutti/v1/api-tokens"},
+		{"10.0.0.2", "/tutti", "/tutti/v1/api-tokens", "200 [/tutti] /tutti/v1/api-tokens"},
 		{"192.0.2.1", "", "/tuttifrutti", "200 [] /tuttifrutti"},
 		{"192.0.2.1", "", "/tutti", `302 <a href="/tutti/">`},
 		{"192.0.2.1", "/forged", "/", "200 [] /"},

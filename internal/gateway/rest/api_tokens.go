@@ -51,7 +51,7 @@ func (at apiTokens) create(
 	caller, now := requestInfoFrom(ctx).principal, time.Now()
 	expiration := in.Body.ExpirationDate.Or(now.AddDate(0, 0, defaultTokenDays))
 	switch {
-	case caller.APIToken != "": // the new token could outlive or exceed it
+	case caller.APITokenID != "": // the new token could outlive or exceed it
 		return nil, problemf(http.StatusForbidden, TitleForbidden,
 			"an API token cannot create tokens: authenticate with a password or through the identity provider")
 	case in.Body.Username.Value() == "" && caller.Type != identity.TypeUser:
@@ -71,13 +71,13 @@ func (at apiTokens) create(
 		Tenants:   slices.Compact(slices.Sorted(slices.Values(in.Body.TenantIDs))),
 	}
 	for _, p := range in.Body.Permissions {
-		token.Scopes = append(token.Scopes, identity.Scope{
-			Resource:    p.ResourceType,
-			ID:          p.ResourceID,
-			Permissions: slices.Compact(slices.Sorted(slices.Values(p.PermissionTypes))),
+		token.Permissions = append(token.Permissions, identity.TokenPermission{
+			Resource: p.ResourceType,
+			ID:       p.ResourceID,
+			Types:    slices.Compact(slices.Sorted(slices.Values(p.PermissionTypes))),
 		})
 	}
-	text := token.Generate()
+	text := token.GenerateSecret()
 	if _, err := execute[any](ctx, at.api, &globaltables.CreateAPIToken{Token: token}); err != nil {
 		return nil, err
 	}
@@ -97,16 +97,16 @@ func toAPIToken(t *identity.APIToken) contract.APITokenResult {
 		ExpirationDate: time.UnixMilli(t.ExpiresAt).UTC(),
 		TenantIDs:      t.Tenants,
 	}
-	for _, s := range t.Scopes {
+	for _, s := range t.Permissions {
 		r.Permissions = append(r.Permissions,
-			contract.APITokenPermission{ResourceType: s.Resource, ResourceID: s.ID, PermissionTypes: s.Permissions})
+			contract.APITokenPermission{ResourceType: s.Resource, ResourceID: s.ID, PermissionTypes: s.Types})
 	}
 	return r
 }
 
-// apiTokenOf returns the text of the API token that a request carries, or "". Clients that support only basic
+// apiTokenText returns the text of the API token that a request carries, or "". Clients that support only basic
 // authentication send the token as the password, with any username.
-func apiTokenOf(r *http.Request) string {
+func apiTokenText(r *http.Request) string {
 	scheme, text, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") {
 		_, text, _ = r.BasicAuth()
@@ -129,7 +129,7 @@ func (at apiTokens) authenticate(text string) (principal identity.Principal, _ *
 	if problem := at.checkExpiry(token); problem != nil {
 		return principal, problem
 	}
-	principal = identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: token.Username}, APIToken: token.ID}
+	principal = identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: token.Username}, APITokenID: token.ID}
 	if provider != nil && provider.Config().GroupsClaim != "" {
 		principal.Groups = &[]string{} // the owner's groups come only from claims, which an API token does not have
 	}

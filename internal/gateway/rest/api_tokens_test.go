@@ -35,7 +35,7 @@ func (s *testServer) createToken(body string) (text, id string) {
 func (s *testServer) storeToken(name string, expires time.Time) string {
 	s.t.Helper()
 	token := identity.APIToken{Name: name, Username: "ada", CreatedAt: 1, ExpiresAt: expires.UnixMilli()}
-	text := token.Generate()
+	text := token.GenerateSecret()
 	ada := identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}}
 	if _, err := s.cluster.Execute(s.t.Context(), ada, &globaltables.CreateAPIToken{Token: token}); err != nil {
 		s.t.Fatal(err)
@@ -192,8 +192,16 @@ func TestAPITokenHasOnlyItsTenants(t *testing.T) {
 		POST /cluster-variables/search {} -> 200 "totalItems":0
 		POST /cluster-variables/tenants/north {"name":"b","value":1} -> 200
 		POST /cluster-variables/tenants/%3Cdefault%3E {"name":"b","value":1} -> 403
-		POST /cluster-variables/global {"name":"b","value":1} -> 403`)
-	ada.runScript(`DELETE /tenants/north/users/ada -> 204`)
+		POST /cluster-variables/global {"name":"b","value":1} -> 403
+		GET /users/ada -> 200
+		PUT /users/ada {"password":"taken over"} -> 403
+		POST /users {"username":"eve","password":"secret"} -> 403
+		PUT /roles/admin/clients/eve -> 403
+		PUT /clock {"timestamp":4000000000000} -> 403`)
+	ada.runScript(`
+		POST /tutti/v1/api-tokens {"name":"b","tenantIds":["north"],"permissions":[\
+			{"resourceType":"USER","resourceId":"*","permissionTypes":["UPDATE"]}]} -> 400 affects all tenants
+		DELETE /tenants/north/users/ada -> 204`)
 	s.withBearer(text).runScript(`POST /cluster-variables/tenants/north {"name":"c","value":1} -> 403`)
 }
 
@@ -221,12 +229,17 @@ func TestAPITokenOfAProviderUser(t *testing.T) {
 		POST /mapping-rules {"mappingRuleId":"ops","name":"Ops","claimName":"team","claimValue":"ops"} -> 201
 		PUT /roles/admin/mapping-rules/ops -> 204`)
 	bo := s.withToken(server, jwt.MapClaims{"sub": "bo", "team": "ops"})
-	bo.runScript(`POST /tutti/v1/api-tokens ` + strings.ReplaceAll(startsPlain, "\n", "") + ` -> 400 without claims`)
+	bo.runScript(`POST /tutti/v1/api-tokens ` + strings.ReplaceAll(startsPlain, "\n", "") + ` -> 400 not assigned`)
 	text, _ := bo.createToken(`{"name":"a"}`)
 	s.withBearer(text).runScript(`GET /roles/admin -> 403`)
 	ada.runScript(`PUT /roles/readonly-admin/users/bo -> 204`)
 	s.withBearer(text).runScript(`GET /roles/admin -> 200`)
 	s.withOptions(APIOptions{Protected: true}).withBearer(text).runScript(`GET /topology -> 401 another authentication`)
+	other, err := oidc.New(oidc.Config{Issuer: "https://other.example.com", Audiences: []string{"tutti"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.withOptions(APIOptions{Protected: true, Provider: other}).withBearer(text).runScript(`GET /topology -> 401 provider`)
 
 	ada.runScript(`PUT /tutti/v1/disabled-users/bo -> 204`)
 	bo.runScript(`GET /topology -> 401 disabled`)
@@ -234,4 +247,17 @@ func TestAPITokenOfAProviderUser(t *testing.T) {
 	s.withToken(server, jwt.MapClaims{"client_id": "bo"}).runScript(`
 		GET /topology -> 200
 		POST /tutti/v1/api-tokens {"name":"a"} -> 403`)
+}
+
+func TestCredentialsCanBeRevokedWhileRecovering(t *testing.T) {
+	s := openProtected(t)
+	ada := s.as("ada")
+	_, id := ada.createToken(`{"name":"stolen"}`)
+	ada.runScript(`
+		POST /users {"username":"bo","password":"secret"} -> 201
+		PATCH /mode?mode=RECOVERING -> 200
+		POST /users {"username":"cy","password":"secret"} -> 503
+		DELETE /tutti/v1/api-tokens/` + id + ` -> 204
+		DELETE /tutti/v1/users/bo/sessions -> 204
+		PUT /tutti/v1/disabled-users/bo -> 204`)
 }

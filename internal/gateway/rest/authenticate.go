@@ -128,9 +128,14 @@ func (a *API) RequireFullAccess(path string, next http.Handler, shared ...string
 func RequireAdmin(a *API, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		principal, problem := a.requireCaller(r)
-		if problem == nil && !isAdmin(a, principal) {
-			problem = problemf(http.StatusForbidden, TitleForbidden, "access denied: this endpoint requires the role %s, "+
-				"which '%s' does not have, or does not pass on to an API token with restrictions", identity.Admin, principal.ID)
+		switch d := a.cluster.Directory(); {
+		case problem != nil:
+		case d.APIToken(principal.APITokenID).IsRestricted():
+			problem = problemf(http.StatusForbidden, TitleForbidden,
+				"access denied: an API token that is restricted to permissions or tenants cannot use this endpoint")
+		case a.cluster.Access(principal).ChecksAuthorizations() && !d.Profile(principal).IsAdmin():
+			problem = problemf(http.StatusForbidden, TitleForbidden,
+				"access denied: this endpoint requires the role %s, which '%s' does not have", identity.Admin, principal.ID)
 		}
 		if problem != nil {
 			setSecurityHeaders(w.Header())
@@ -139,16 +144,6 @@ func RequireAdmin(a *API, next http.Handler) http.Handler {
 		}
 		next.ServeHTTP(w, r)
 	})
-}
-
-// isAdmin reports whether a principal has the role admin. Without authorization checks, all callers count, except API
-// tokens with restrictions.
-func isAdmin(a *API, principal identity.Principal) bool {
-	d := a.cluster.Directory()
-	if a.cluster.Access(principal).ChecksAuthorizations() || d.APIToken(principal.APIToken).IsRestricted() {
-		return d.Profile(principal).IsAdmin()
-	}
-	return true
 }
 
 // CallerKey returns a string that identifies the user or client of a request, or "" if it is anonymous.
@@ -214,7 +209,7 @@ func (a *API) credentialsHint() string {
 	if a.options.Provider != nil {
 		return "this operation requires authentication: send a token from the identity provider with the request"
 	}
-	return "this operation requires authentication: send username and password with the request"
+	return "this operation requires authentication: send username and password, or an API token, with the request"
 }
 
 // filteredOperations return only the items that the caller may read instead of failing with 403. Searches within a

@@ -387,6 +387,16 @@ func TestBatchOperationRejectsEmptyIn(t *testing.T) {
 	s.runScript("GET /process-instances/" + other + " -> 200 ACTIVE")
 }
 
+// Without permissions the search finds nothing, which must not look like its last page.
+func TestItemSearchFailsWithoutItsCreatorsToken(t *testing.T) {
+	api := NewAPI(open(t, cluster.Options{}, APIOptions{}).cluster, APIOptions{})
+	s := &itemSearch{Who: identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "bo"}, APITokenID: "revoked"}}
+	s.find = func(context.Context, search.Query, int64) ([]batchop.Item, string, error) { return nil, "", nil }
+	if err := api.batches().addNextPage(t.Context(), s); err == nil || !strings.Contains(err.Error(), "revoked") {
+		t.Errorf("got %v, want an error about the token", err)
+	}
+}
+
 func TestItemSearchContinuesAfterDuplicatePage(t *testing.T) {
 	api := NewAPI(open(t, cluster.Options{}, APIOptions{}).cluster, APIOptions{})
 	key, err := execute[int64](t.Context(), api, &batchop.Create{Type: record.BatchCancel})

@@ -51,7 +51,7 @@ func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claim
 	if part, ok := r.Context().Value(internalClientKey{}).(identity.Principal); ok {
 		return part, nil, nil
 	}
-	if text := apiTokenOf(r); text != "" {
+	if text := apiTokenText(r); text != "" {
 		principal, problem = apiTokens{a}.authenticate(text)
 		return principal, nil, problem
 	}
@@ -64,7 +64,8 @@ func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claim
 		return principal, nil, problem
 	case !strings.EqualFold(scheme, "Bearer"):
 		return principal, nil, a.unauthorized(
-			"the Authorization header must use the Bearer scheme with an API token or one from the identity provider")
+			"the Authorization header must use the Bearer scheme with an API token or an access token from the " +
+				"identity provider")
 	}
 	claims, err := a.options.Provider.Verify(r.Context(), strings.TrimSpace(token))
 	switch {

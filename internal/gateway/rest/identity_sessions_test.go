@@ -3,6 +3,8 @@ package rest
 import (
 	"strings"
 	"testing"
+
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // logIn starts a session in a new browser.
@@ -112,4 +114,6 @@ func TestLastEnabledAdministratorStays(t *testing.T) {
 		PUT /tutti/v1/disabled-users/bo -> 204
 		DELETE /roles/admin/users/ada -> 409 last administrator`)
 	s.as("cy").runScript(`PUT /tutti/v1/disabled-users/ada -> 409 last administrator`)
+	unchecked := openWithChecks(t, identity.Checks{}).withOptions(APIOptions{})
+	unchecked.runScript(`PUT /tutti/v1/disabled-users/ada -> 409 last administrator`)
 }

@@ -11,7 +11,7 @@ import (
 
 // hasPassword reports whether a principal logs in with a password that this cluster stores.
 func (ih identityHandlers) hasPassword(principal identity.Principal) bool {
-	return ih.api.options.Provider == nil && principal.Type == identity.TypeUser && principal.APIToken == ""
+	return ih.api.options.Provider == nil && principal.Type == identity.TypeUser && principal.APITokenID == ""
 }
 
 // changeOwnPassword sets the caller's password and ends the caller's other sessions. Wrong current passwords count

@@ -58,7 +58,7 @@ func (a *API) serveSavedFilters(
 	case principal.Type == identity.TypeClient:
 		return problemf(http.StatusForbidden, TitleForbidden, "only users have saved filters, and '%s' is a client",
 			principal.ID)
-	case principal.APIToken != "":
+	case principal.APITokenID != "":
 		return problemf(http.StatusForbidden, TitleForbidden, "an API token cannot use the saved filters of its owner")
 	case r.Method == http.MethodGet && name == "":
 		all := []savedFilter{}

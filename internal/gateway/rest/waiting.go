@@ -96,8 +96,8 @@ func (q waitingRequests) currentAccess(ctx context.Context) (*identity.Access, *
 	case ctx.Value(sessionKey{}) != nil:
 		r.principal, _, problem = a.principalFromSession(ctx)
 	case d == r.directory:
-	case r.principal.APIToken != "":
-		if d.APIToken(r.principal.APIToken) == nil {
+	case r.principal.APITokenID != "":
+		if d.APIToken(r.principal.APITokenID) == nil {
 			problem = a.unauthorized("the API token was revoked while the request was waiting")
 		}
 	case r.claims != nil: // the mapping rules may have changed
@@ -124,5 +124,5 @@ func (q waitingRequests) checkTokenExpiry(ctx context.Context) *Problem {
 			return q.api.unauthorized("the token is invalid: " + err.Error())
 		}
 	}
-	return apiTokens(q).checkExpiry(q.api.cluster.Directory().APIToken(requestInfoFrom(ctx).principal.APIToken))
+	return apiTokens(q).checkExpiry(q.api.cluster.Directory().APIToken(requestInfoFrom(ctx).principal.APITokenID))
 }
