@@ -207,5 +207,13 @@ func (r *reader) stringOrNumber() JSON {
 		}
 		return nil
 	}
-	return r.raw()
+	value := r.raw()
+	if len(value) > 0 && value[0] != '"' {
+		// PostgreSQL cannot compare a number beyond these bounds.
+		_, exponent, _ := bytes.Cut(bytes.ToLower(value), []byte{'e'})
+		if len(value) > 1000 || len(bytes.TrimLeft(exponent, "+-0")) > 3 {
+			r.violate("must be a number with at most 1000 characters and an exponent from -999 to 999")
+		}
+	}
+	return value
 }

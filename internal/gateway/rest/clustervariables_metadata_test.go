@@ -23,6 +23,7 @@ func TestClusterVariableMetadata(t *testing.T) {
 		POST /cluster-variables/tenants/%3Cdefault%3E {"name":"c","value":1,"metadata":{"n":"9","a.\"b":""}} -> 200
 		POST /cluster-variables/global {"name":"d","value":1,"kind":"SECRET_REFERENCE"} -> 200 "metadata":{}
 		POST /cluster-variables/global {"name":"e","value":1,"metadata":{"n":true}} -> 400
+		POST /cluster-variables/global {"name":"e","value":1,"metadata":{"n":1e999999}} -> 400 exponent
 		POST /cluster-variables/global {"name":"e","value":1,"metadata":{"n":1,` + hundred + `}} -> 400
 		POST /cluster-variables/global {"name":"e","value":1,"metadata":{` + hundred + `}} -> 200
 		PUT /cluster-variables/global/e {"value":1,"metadata":{}} -> 200 "metadata":{}
