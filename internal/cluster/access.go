@@ -42,7 +42,8 @@ func (c *accessCache) put(d *identity.Directory, principal string, a *identity.A
 // directory changes.
 func (c *Cluster) Access(principal identity.Principal) *identity.Access {
 	d := c.Directory()
-	if c.opts.Checks == (identity.Checks{}) && principal.APITokenID == "" && !d.IsDisabled(principal.Ref) {
+	if c.opts.Checks == (identity.Checks{}) &&
+		(principal.ID == "" || principal.APITokenID == "" && !d.IsDisabled(principal.Ref)) {
 		return nil
 	}
 	key := callerKey(principal)
