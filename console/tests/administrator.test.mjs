@@ -209,6 +209,16 @@ test('lists, pickers and the audit log reach beyond their first page', async () 
   await assertAccessible()
 })
 
+test('the page of a user links to logins and to changes separately', async () => {
+  await s.open('/admin/users/ida')
+  await link('Logins').click()
+  await s.page.getByRole('row', { name: 'ida Login ida login from 127.0.0.1' }).first().waitFor()
+  await s.open('/admin/users/ida')
+  await link('Changes').click()
+  await s.page.getByRole('row', { name: 'Create user ida' }).waitFor()
+  assert.equal(await s.page.getByRole('row', { name: 'login from' }).count(), 0)
+})
+
 test('the audit log shows an MCP call and links to its instance', async () => {
   await fetch(`${s.url}/mcp/cluster`, {
     method: 'POST',

@@ -50,7 +50,7 @@ var resources = []resource{
 	{"batch-operation", []string{"bo"}, "batchOperationKey=KEY batchOperationType=TYPE state=STATE " +
 		"operationsTotalCount=TOTAL operationsCompletedCount=COMPLETED operationsFailedCount=FAILED", ""},
 	{"audit-log", []string{"al"}, "auditLogKey=KEY timestamp=TIME actorId=ACTOR operationType=OPERATION " +
-		"entityType=TYPE entityKey=ENTITY result=RESULT", ""},
+		"entityType=TYPE entityKey=ENTITY result=RESULT entityDescription=DETAILS", ""},
 	{"cluster-variable", []string{"cv"}, "name=NAME value=VALUE scope=SCOPE tenantId=TENANT", "GlobalClusterVariable"},
 	{"user", nil, "username=USERNAME name=NAME email=EMAIL", ""},
 	{"role", nil, "roleId=ROLE name=NAME description=DESCRIPTION", ""},

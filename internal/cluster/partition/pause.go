@@ -28,7 +28,7 @@ func (r *request) runsWhilePaused() bool {
 	case *engine.Tick:
 		return false
 	case *globaltables.OpenSession, *globaltables.LogOut, *globaltables.SeedIdentity, *globaltables.CreateAdmin,
-		*globaltables.ConfigureListeners, *audit.RecordDenial:
+		*globaltables.ConfigureListeners, *audit.RecordDenial, *audit.RecordLogin:
 		return true
 	case *globaltables.DisableUser, *globaltables.RevokeAPIToken, *globaltables.EndSession, *globaltables.EndUserSessions:
 		return true // an operator may have paused the cluster because of a stolen credential

@@ -6,36 +6,20 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// Limits on audited denials, each of which causes a disk write.
+// Limits on audited denials per windowLength. Each entry causes a disk write.
 const (
-	maxDenials          = 600    // per denialWindow
-	maxDenialsPerCaller = 60     // per denialWindow
-	denialWindow        = 60_000 // milliseconds
+	maxDenials          = 600
+	maxDenialsPerCaller = 60
 )
 
 // DenialLimiter rate-limits audit entries for denied requests, so that a caller cannot fill the disk. Each gateway and
 // each partition has its own. The zero value is ready to use. It is not safe for concurrent use.
-type DenialLimiter struct {
-	since    int64 // start of the window in Unix milliseconds
-	total    int
-	byCaller map[identity.Ref]int
-	dropped  int // denials not audited in this window
-}
+type DenialLimiter struct{ window window[identity.Ref] }
 
 // Allow reports whether a denial at the time now, in Unix milliseconds, may be audited. At the start of a window it
 // also returns the number dropped in the previous one.
 func (l *DenialLimiter) Allow(caller identity.Ref, now int64) (keep bool, missed int) {
-	if l.byCaller == nil || max(now-l.since, l.since-now) >= denialWindow { // the cluster's clock can be set back
-		missed = l.dropped
-		l.since, l.total, l.dropped, l.byCaller = now, 0, 0, map[identity.Ref]int{}
-	}
-	if l.total >= maxDenials || l.byCaller[caller] >= maxDenialsPerCaller {
-		l.dropped++
-		return false, missed
-	}
-	l.total++
-	l.byCaller[caller]++
-	return true, missed
+	return l.window.allow(caller, now, maxDenialsPerCaller, maxDenials)
 }
 
 // RecordDenial audits a request that the gateway rejected for missing permissions before it became a command.

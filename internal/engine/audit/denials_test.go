@@ -33,7 +33,7 @@ func TestDenialLimiter(t *testing.T) {
 	if all != maxDenials-maxDenialsPerCaller-1 {
 		t.Errorf("%d of many were audited", all)
 	}
-	now += denialWindow
+	now += windowLength
 	if n, missed := stored("eve", 1); n != 1 || missed != 1000-maxDenialsPerCaller+100*maxDenialsPerCaller-all {
 		t.Errorf("a minute later %d were audited, and %d were reported as dropped", n, missed)
 	}

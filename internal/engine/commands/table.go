@@ -258,6 +258,7 @@ var table = indexByType(
 	command(func(*globaltables.ChangePassword) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*globaltables.SaveView) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*audit.RecordSecretAccess) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
+	command(func(*audit.RecordLogin) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(c *audit.RecordDenial) Traits {
 		if c.Key != 0 {
 			return Traits{Route: byKey(c.Key)}

@@ -25,7 +25,7 @@ func TestOwnPasswordNeedsNoPermissionAndEndsOtherSessions(t *testing.T) {
 	s := openProtected(t)
 	s.as("ada").runScript(`POST /users {"username":"bo","name":"Bo","password":"secret"} -> 201`)
 	oldHash := s.cluster.Directory().User("bo").Password
-	b, _ := s.browse(APIOptions{Protected: true})
+	b, sessions := s.browse(APIOptions{Protected: true})
 	b.page = false
 	other := newBrowser(t, b.url)
 	other.runSteps(loginStep("bo", "secret", "204"))
@@ -46,10 +46,11 @@ func TestOwnPasswordNeedsNoPermissionAndEndsOtherSessions(t *testing.T) {
 		[]string{"another session", "GET", "/v2/authentication/me", "", "401 the session has ended"},
 		loginStep("bo", "secret", "401"), loginStep("bo", "next", "204"),
 	)
+	sessions.api.logins.writes.Wait()
 	s.as("ada").runScript(`
 		GET /users/bo -> 200 "name":"Bo"
 		POST /audit-logs/search {"filter":{"actorId":"bo","entityKey":"bo","result":"FAIL"}} -> 200 "totalItems":1
-		POST /audit-logs/search {"filter":{"actorId":"bo","entityKey":"bo","result":"SUCCESS"}} -> 200 password changed`)
+		POST /audit-logs/search {"filter":{"actorId":"bo","operationType":"UPDATE"}} -> 200 password changed`)
 }
 
 func TestOwnPasswordSharesTheLoginLockout(t *testing.T) {

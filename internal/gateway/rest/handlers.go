@@ -26,6 +26,7 @@ type API struct {
 	unrestricted    *search.View // view without permission or tenant filters
 	options         APIOptions
 	passwords       *passwordVerifier
+	logins          loginAuditor
 	denials         sharedDenialLimiter
 	views           viewCache
 	countsDocuments bool         // some owner has a quota of document bytes
@@ -90,6 +91,7 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 		passwords:    newPasswordVerifier(c.Directory, o.Logger),
 	}
 	a.countsDocuments = o.Quotas.Has(quota.DocumentBytes)
+	a.logins.api, a.passwords.onFailure = a, a.logins.recordFailure
 	c.OnBatchSearches(a.batches().startSearches)
 	return a
 }

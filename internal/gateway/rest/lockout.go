@@ -20,9 +20,16 @@ type loginSource struct {
 	address  netip.Prefix
 }
 
-// guesses holds the passwords that were tried for one loginSource and are not known to be correct. The value is true if
-// the password is known to be wrong, and false if its check is running, was refused or was abandoned.
-type guesses map[passwordDigest]bool
+// guessState is what is known about a password that counts towards the lockout.
+type guessState int
+
+const (
+	guessUnconfirmed guessState = iota // its check is running, was refused or was abandoned
+	guessWrong
+)
+
+// guesses holds the passwords that were tried for one loginSource and are not known to be correct.
+type guesses map[passwordDigest]guessState
 
 // guessTable records the guesses of the current failureWindow. One address cannot fill it, and so cannot make it forget
 // a lockout. It is not safe for concurrent use.
@@ -35,6 +42,10 @@ type guessTable struct {
 type addressGuesses struct {
 	since      time.Time
 	byUsername map[uint64]guesses // by hash, because clients choose the length of a username
+
+	// The lockouts that takeNewLockouts has returned.
+	lockedUsernames map[uint64]bool
+	isLocked        bool
 }
 
 func newGuessTable() guessTable {
@@ -59,7 +70,7 @@ func (t *guessTable) add(source loginSource, password passwordDigest, now time.T
 	}
 	from := t.byAddress[source.address]
 	if from == nil {
-		from = &addressGuesses{since: now, byUsername: map[uint64]guesses{}}
+		from = &addressGuesses{since: now, byUsername: map[uint64]guesses{}, lockedUsernames: map[uint64]bool{}}
 		t.byAddress[source.address] = from
 	}
 	username := maphash.String(t.seed, source.username)
@@ -67,8 +78,24 @@ func (t *guessTable) add(source loginSource, password passwordDigest, now time.T
 		from.byUsername[username] = guesses{}
 		t.usernames++
 	}
-	from.byUsername[username][password] = false
+	from.byUsername[username][password] = guessUnconfirmed
 	return len(from.byUsername[username])
+}
+
+// takeNewLockouts reports whether a source and its whole address are locked. It reports each only once per
+// failureWindow.
+func (t *guessTable) takeNewLockouts(source loginSource) (isUsernameLocked, isAddressLocked bool) {
+	from, username := t.byAddress[source.address], maphash.String(t.seed, source.username)
+	if from == nil {
+		return false, false
+	}
+	if len(from.byUsername[username]) >= maxFailures && !from.lockedUsernames[username] {
+		isUsernameLocked, from.lockedUsernames[username] = true, true
+	}
+	if len(from.byUsername) >= maxUsernamesPerAddress && !from.isLocked {
+		isAddressLocked, from.isLocked = true, true
+	}
+	return isUsernameLocked, isAddressLocked
 }
 
 // remove forgets a guess that was correct.

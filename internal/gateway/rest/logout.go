@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine/audit"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
@@ -24,6 +25,7 @@ func (s *Sessions) logout(w http.ResponseWriter, r *http.Request) {
 			s.reject(w, r, p)
 			return
 		}
+		_ = s.api.logins.recordSuccess(r, audit.Logout, found.Username) // the session has ended in any case
 	}
 	http.SetCookie(w, newCookie(r, sessionCookie, "", -1))
 	if provider := s.api.options.Provider; provider != nil {

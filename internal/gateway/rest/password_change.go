@@ -6,7 +6,6 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
-	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // hasPassword reports whether a principal logs in with a password that this cluster stores.
@@ -30,13 +29,11 @@ func (ih identityHandlers) changeOwnPassword(
 			`expected {"currentPassword": …, "newPassword": …} of at most %d bytes, with a non-blank new password`,
 			maxLoginBody)
 	}
-	user, problem := ih.api.passwords.login(r, principal.ID, given.CurrentPassword)
+	user, problem := ih.api.passwords.verify(r, principal, principal.ID, given.CurrentPassword)
 	if problem != nil {
 		if problem.Status != http.StatusUnauthorized {
 			return problem
 		}
-		r.SetPathValue("username", principal.ID) // the entity of the audit entry
-		ih.api.auditDenial(contract.ByID("updateUser"), r, principal)
 		// The status is not 401, because the session is still valid.
 		if problem.Detail == lockoutDetail {
 			return problemf(http.StatusTooManyRequests, "TOO_MANY_ATTEMPTS", lockoutDetail)

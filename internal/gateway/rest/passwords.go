@@ -14,6 +14,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/audit"
 	"github.com/tutti-io/tutti/internal/fairshare"
 )
 
@@ -37,6 +38,7 @@ type passwordVerifier struct {
 	secret    []byte        // per-process HMAC key for passwordDigest
 	logger    *slog.Logger
 	compare   func(hash []byte, password string) bool
+	onFailure func(r *http.Request, actor identity.Principal, failure audit.RecordLogin)
 
 	mu              sync.Mutex
 	verified        map[passwordDigest]bool // cache of correct passwords
@@ -64,6 +66,7 @@ func newPasswordVerifier(directory func() *identity.Directory, logger *slog.Logg
 		slots:           make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2)),
 		secret:          make([]byte, 32),
 		compare:         identity.VerifyPassword,
+		onFailure:       func(*http.Request, identity.Principal, audit.RecordLogin) {},
 		verified:        map[passwordDigest]bool{},
 		exempt:          map[loginAttempt]bool{},
 		loggedIn:        map[loginSource]bool{},
@@ -104,8 +107,15 @@ const (
 	attemptPending                       // the caller must wait for a running check
 )
 
-// login verifies a password and returns the user. It takes equally long for unknown users.
+// login is verify for a client that is not authenticated yet.
 func (l *passwordVerifier) login(r *http.Request, username, password string) (*identity.User, *Problem) {
+	return l.verify(r, identity.Principal{}, username, password)
+}
+
+// verify checks a password that actor has sent, and returns the user. It takes equally long for unknown users.
+func (l *passwordVerifier) verify(
+	r *http.Request, actor identity.Principal, username, password string,
+) (*identity.User, *Problem) {
 	user, hash := l.directory().User(username), dummyHash()
 	if user != nil {
 		hash = user.Password
@@ -115,26 +125,81 @@ func (l *passwordVerifier) login(r *http.Request, username, password string) (*i
 		l.digest(hash, password),
 		len(password) >= strongPasswordLength,
 	}
-	for r.Context().Err() == nil {
-		switch known, done := l.begin(a); known {
+	state, isGuess := l.resolve(r.Context(), a, func() bool { return l.compare(hash, password) && user != nil })
+	if state == attemptCorrect {
+		return user, nil
+	}
+	failure := audit.RecordLogin{Event: audit.FailedLogin, Reason: failureReason(state, user, actor)}
+	if user != nil {
+		failure.Username = user.Username
+	}
+	if isGuess {
+		l.onFailure(r, actor, failure)
+	}
+	l.reportLockout(r, actor, a.loginSource, failure.Username)
+	switch state {
+	case attemptWrong:
+		return nil, unauthorized("username or password is wrong")
+	case attemptLocked:
+		return nil, unauthorized(lockoutDetail)
+	case attemptThrottled:
+		return nil, resourceExhausted("too many logins are in progress; retry in a second")
+	}
+	return nil, resourceExhausted("the client disconnected before its password was checked")
+}
+
+// resolve returns the final state of an attempt, or attemptPending if ctx is done first. isGuess is false if the
+// password is already known to be wrong, is being checked for another request, or was refused by the lockout.
+func (l *passwordVerifier) resolve(
+	ctx context.Context, a loginAttempt, compare func() bool,
+) (state attemptState, isGuess bool) {
+	for ctx.Err() == nil {
+		switch state, done := l.begin(a); state {
 		case attemptNew:
-			l.check(r.Context(), a, func() bool { return l.compare(hash, password) && user != nil })
+			isGuess = true
+			if l.check(ctx, a, compare) == guessWrong {
+				return attemptWrong, true
+			}
 		case attemptPending:
 			select {
 			case <-done:
-			case <-r.Context().Done():
+			case <-ctx.Done():
 			}
-		case attemptCorrect:
-			return user, nil
-		case attemptWrong:
-			return nil, unauthorized("username or password is wrong")
-		case attemptLocked:
-			return nil, unauthorized(lockoutDetail)
-		case attemptThrottled:
-			return nil, resourceExhausted("too many logins are in progress; retry in a second")
+		default:
+			return state, isGuess || state == attemptThrottled
 		}
 	}
-	return nil, resourceExhausted("the client disconnected before its password was checked")
+	return attemptPending, isGuess
+}
+
+// failureReason returns the reason of a failed attempt for the audit log. user is nil if it does not exist.
+func failureReason(state attemptState, user *identity.User, actor identity.Principal) string {
+	switch {
+	case user == nil:
+		return "unknown user"
+	case state != attemptWrong:
+		return "password check not completed"
+	case actor.ID != "":
+		return "wrong current password"
+	}
+	return "wrong password"
+}
+
+// reportLockout calls onFailure if source or its address is locked, once per lockout. username is empty if the user
+// does not exist.
+func (l *passwordVerifier) reportLockout(
+	r *http.Request, actor identity.Principal, source loginSource, username string,
+) {
+	l.mu.Lock()
+	isUsernameLocked, isAddressLocked := l.guesses.takeNewLockouts(source)
+	l.mu.Unlock()
+	if isUsernameLocked {
+		l.onFailure(r, actor,
+			audit.RecordLogin{Event: audit.Lockout, Username: username, Reason: "too many wrong passwords"})
+	}
+	if isAddressLocked {
+		l.onFailure(r, actor, audit.RecordLogin{Event: audit.AddressLockout, Reason: "too many usernames"})
+	}
 }
 
 func (l *passwordVerifier) digest(hash []byte, password string) passwordDigest {
@@ -159,9 +224,9 @@ func (l *passwordVerifier) begin(a loginAttempt) (attemptState, <-chan struct{})
 	tried, isAddressFull := l.guesses.lookup(a.loginSource, now)
 	// Invented usernames must not lock out the users who share the address.
 	isLocked := len(tried) >= maxFailures || isAddressFull && !l.loggedIn[a.loginSource]
-	isWrong, isCounted := tried[a.password]
+	guess, isCounted := tried[a.password]
 	switch {
-	case isWrong:
+	case guess == guessWrong:
 		return attemptWrong, nil // repeating an outdated password does not count as guessing
 	case isLocked && !isCounted:
 		return attemptLocked, nil
@@ -188,8 +253,9 @@ func (l *passwordVerifier) begin(a loginAttempt) (attemptState, <-chan struct{})
 	return attemptNew, nil
 }
 
-// check waits for a hashing slot, compares the password and caches the result. It gives up if ctx is done first.
-func (l *passwordVerifier) check(ctx context.Context, a loginAttempt, compare func() bool) {
+// check waits for a hashing slot, compares the password and caches the result. It gives up if ctx is done first. It
+// returns guessWrong only if the comparison has failed.
+func (l *passwordVerifier) check(ctx context.Context, a loginAttempt, compare func() bool) guessState {
 	compared, right := false, false
 	select {
 	case l.slots <- struct{}{}:
@@ -206,13 +272,16 @@ func (l *passwordVerifier) check(ctx context.Context, a loginAttempt, compare fu
 	}
 	if right {
 		addToCache(l.verified, a.password)
-		return
+	}
+	if right || !compared {
+		return guessUnconfirmed
 	}
 	// If the window has ended meanwhile, the next call of begin counts the password again.
 	tried, _ := l.guesses.lookup(a.loginSource, l.now())
-	if _, isCounted := tried[a.password]; isCounted && compared {
-		tried[a.password] = true
+	if _, isCounted := tried[a.password]; isCounted {
+		tried[a.password] = guessWrong
 	}
+	return guessWrong
 }
 
 func addToCache[K comparable](cache map[K]bool, key K) {

@@ -19,6 +19,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/audit"
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/basepath"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
@@ -225,6 +226,9 @@ func (s *Sessions) startSession(w http.ResponseWriter, r *http.Request, principa
 	}); err != nil {
 		return err
 	}
+	if p := s.api.logins.recordSuccess(r, audit.Login, principal.Username); p != nil {
+		return p
+	}
 	http.SetCookie(w, newCookie(r, sessionCookie, token, 0))
 	return nil
 }
@@ -329,12 +333,12 @@ func (s *Sessions) finishProviderLogin(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if err != nil {
-		s.reject(w, r, s.api.unauthorized("the login failed: "+err.Error()))
+		s.rejectProviderLogin(w, r, s.api.unauthorized("the login failed: "+err.Error()))
 		return
 	}
 	principal, _, p := s.api.principalFromClaims(claims, true)
 	if p != nil {
-		s.reject(w, r, p)
+		s.rejectProviderLogin(w, r, p)
 		return
 	}
 	token, err := json.Marshal(claims)

@@ -15,12 +15,22 @@ import { AdminSection, OptionalLink } from './layout'
 import { suggestResources } from './resources'
 
 type Entry = ItemOf<'searchAuditLogs'>
+type Filter = FilterOf<'searchAuditLogs'>
 
-const model: FilterModel<FilterOf<'searchAuditLogs'>> = {
+// Entries about logins have the operation type UNKNOWN, because the API has none for them. Their description starts with
+// the event, as in "failed login from 192.0.2.1".
+const loginEvent = (e: Entry) => e.operationType === 'UNKNOWN' && e.entityDescription?.split(' from ')[0]
+const operations = enumField<Filter>('Operation', 'operationType', enums.AuditLogOperationTypeEnum)
+
+const model: FilterModel<Filter> = {
   fields: {
     actor: exactField('Actor', 'actorId', suggestEntities('USER')),
     time: dateField('Time', 'timestamp'),
-    operation: enumField('Operation', 'operationType', enums.AuditLogOperationTypeEnum),
+    operation: {
+      ...operations,
+      choices: operations.choices!.map((choice) => (choice === 'unknown' ? 'login' : choice)),
+      toFilter: (values) => operations.toFilter(values.map((v) => (formatEnum(v) === 'login' ? 'unknown' : v))),
+    },
     type: enumField('Entity type', 'entityType', enums.AuditLogEntityTypeEnum),
     entity: exactField('Entity ID or key', 'entityKey'),
     related: exactField('Related entity ID', 'relatedEntityKey'),
@@ -36,7 +46,8 @@ const model: FilterModel<FilterOf<'searchAuditLogs'>> = {
   hint: 'Username of the actor, or: operation assign, type role, result fail, time today',
 }
 
-const describeOperation = (e: Entry) => `${capitalize(formatEnum(e.operationType))} ${formatEnum(e.entityType)}`
+const describeOperation = (e: Entry) =>
+  capitalize(loginEvent(e) || `${formatEnum(e.operationType)} ${formatEnum(e.entityType)}`)
 const instanceHref = (e: Entry) =>
   can('getProcessInstance') && e.processInstanceKey && `/instances/${e.processInstanceKey}`
 const processHref = (e: Entry) =>

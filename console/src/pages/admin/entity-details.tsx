@@ -112,7 +112,8 @@ export function EntityDetails({ kind, id }: { kind: EntityKind; id: string }) {
 
 function Properties({ kind, entity }: { kind: EntityKind; entity: Entity }) {
   const id = entity[kind.id]!
-  const logLink = (text: string, filter: Record<string, string>) => (
+  const userChanges = ['create', 'update', 'delete'].map((operation) => ['operation', operation]) // omits logins
+  const logLink = (text: string, filter: Record<string, string> | string[][]) => (
     <Link href={`/admin/log?${new URLSearchParams(filter)}`}>{text}</Link>
   )
   return (
@@ -127,7 +128,12 @@ function Properties({ kind, entity }: { kind: EntityKind; entity: Entity }) {
         <div>
           <dt>Audit log</dt>
           <dd className="flex-row">
-            {logLink('Changes', { type: kind.singular, entity: id })}
+            {logLink('Changes', [
+              ['type', kind.singular],
+              ['entity', id],
+              ...(kind.type === 'USER' ? userChanges : []),
+            ])}
+            {kind.type === 'USER' && logLink('Logins', { operation: 'login', entity: id })}
             {kind.type !== 'TENANT' && logLink('Assignments', { related: id })}
             {kind.type === 'USER' && logLink('Activity', { actor: id })}
           </dd>
