@@ -57,7 +57,7 @@ func (tc *testCluster) checkEvents(records []record.Record, events []record.Even
 
 // recordState returns the field State of r, or "" if there is none.
 func recordState(r record.Record) string {
-	if r == nil || r.Kind() == record.KindVariable {
+	if r == nil || r.Kind() == record.KindVariable || r.Kind() == record.KindAudit {
 		return ""
 	}
 	return reflect.ValueOf(r).Elem().FieldByName("State").String()

@@ -37,6 +37,7 @@ var entities = [...]struct {
 		"creating assigning updating completing canceling denied")},
 	record.KindIncident: {"incident", strings.Fields("created migrated resolved")},
 	record.KindVariable: {"variable", strings.Fields("created updated")},
+	record.KindAudit:    {"audit-log", strings.Fields("created")},
 }
 
 // origin holds the attributes by which events are filtered and routed.
@@ -57,6 +58,8 @@ func originOf(entity record.Record) origin {
 	case *record.Incident:
 		return origin{r.DefinitionID, r.TenantID, r.RootInstance}
 	case *record.Variable:
+		return origin{r.DefinitionID, r.TenantID, r.RootInstance}
+	case *record.Audit:
 		return origin{r.DefinitionID, r.TenantID, r.RootInstance}
 	}
 	return origin{}

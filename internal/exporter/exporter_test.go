@@ -113,6 +113,25 @@ func TestFilters(t *testing.T) {
 	}
 }
 
+func TestAuditLogIsExportedOnlyOnRequest(t *testing.T) {
+	entries := []*record.Audit{{DefinitionID: "p", TenantID: "a"}, {TenantID: "b"}, {}}
+	for settings, want := range map[string]string{
+		"":                                     "---",
+		"types: '*.created'":                   "---",
+		"types: ['*', audit-log.*]":            "+++",
+		"types: io.tutti.audit-log.created.v1": "+++",
+		"types: audit-log.*, tenants: b":       "-+-",
+		"types: audit-log.*, processes: p":     "+--",
+	} {
+		e := mustOpen(t, "webhook.url: 'http://h', "+settings)
+		for i, entry := range entries {
+			if e.Accepts(record.Event{Action: record.Created, Entity: entry}) != (want[i] == '+') {
+				t.Errorf("%q: entry %d, want %s", settings, i, want)
+			}
+		}
+	}
+}
+
 func TestGapAndOversizedEvents(t *testing.T) {
 	const envelope = `{"specversion":"1.0","source":"/tutti","id":"2-30-ff-0","time":"1970-01-01T00:00:01.500Z","type":`
 	oversized := variableEvents(strings.Repeat("1", 1<<20))[0]

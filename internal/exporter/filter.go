@@ -31,7 +31,8 @@ func newFilter(c config.Exporter) (*filter, error) {
 	return f, nil
 }
 
-// addTypes selects the event types that match a pattern such as "incident.*".
+// addTypes selects the event types that match a pattern such as "incident.*". Only a pattern that names the audit
+// log selects it.
 func (f *filter) addTypes(pattern string) error {
 	short := strings.TrimSuffix(strings.TrimPrefix(pattern, typePrefix), typeSuffix)
 	err := fmt.Errorf("types: expected an event type such as incident.created or user-task.*, found %q", pattern)
@@ -39,6 +40,7 @@ func (f *filter) addTypes(pattern string) error {
 		for _, action := range entity.actions {
 			switch matches, _ := path.Match(short, entity.name+"."+action); { // a malformed pattern matches nothing
 			case !matches:
+			case record.Kind(kind) == record.KindAudit && !strings.HasPrefix(short, entity.name+"."):
 			case record.Kind(kind) != record.KindVariable || len(f.variables) > 0:
 				f.kinds, f.actions[kind], err = f.kinds.With(record.Kind(kind)), append(f.actions[kind], action), nil
 			case err != nil:

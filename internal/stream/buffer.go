@@ -35,6 +35,8 @@ func newBatch(e journal.Entry) batch {
 			b.bytes += len(r.Value)
 		case *record.Incident:
 			b.bytes += len(r.Message)
+		case *record.Audit:
+			b.bytes += len(r.EntityKey) + len(r.RelatedKey) + len(r.Description) + len(r.ToolName)
 		}
 	}
 	return b

@@ -123,6 +123,22 @@ func TestExportedEventsFollowTheLifecycle(t *testing.T) {
 		"element-instance.terminated process-instance.terminated"))
 }
 
+func TestAuditLogIsExportedAcrossARestart(t *testing.T) {
+	o, r := startExporting(t, func(_ *config.Config, e *config.Exporter) { e.Types = []string{"audit-log.*"} })
+	o.admin("exporting pause", "PAUSED")
+	o.deploy()
+	o.expect("POST /v2/users", `{"username":"bo","password":"secret"}`, 201)
+	o.expect("POST /console/login", `{"username":"bo","password":"secret"}`, 204)
+	o = o.restart()
+	o.expect("POST /actuator/exporting/resume", "", 200)
+	for _, want := range []string{`"entityType":"RESOURCE"`, `"entityKey":"bo"`, "login from 127.0.0.1"} {
+		e := r.expect("audit-log.created")
+		if shown := o.expect("GET /v2/audit-logs/"+e.Subject, "", 200, want); strings.TrimSpace(shown) != string(e.Data) {
+			t.Errorf("the event has the data %s, but the API shows %s", e.Data, shown)
+		}
+	}
+}
+
 func TestExportAcrossPauseRestartRestoreAndPurge(t *testing.T) {
 	const created = "process-instance.created"
 	o, r := startExporting(t, func(c *config.Config, _ *config.Exporter) {

@@ -131,6 +131,7 @@ func Emit(tx *engine.Tx, e *record.Audit, rejection *engine.Rejection) {
 		}
 	}
 	tx.Emit(e)
+	tx.Records.AddEvent(record.Created)
 }
 
 // maxTextBytes limits each text of an entry that a caller chooses. An id of 256 characters always fits.

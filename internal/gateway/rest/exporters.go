@@ -27,6 +27,9 @@ func AppendEntity(b []byte, entity record.Record) []byte {
 	case *record.Variable:
 		result := toVariable(r)
 		return result.AppendJSON(b)
+	case *record.Audit:
+		result := toAudit(r)
+		return result.AppendJSON(b)
 	}
 	return append(b, "null"...)
 }
