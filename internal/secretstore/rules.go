@@ -41,6 +41,14 @@ func (rs Rules) Of(name string) (found Rule) {
 	return found
 }
 
+// TenantsOf returns the tenants that may use a secret, whether or not it exists. There is at least one; "*" is all.
+func (rs Rules) TenantsOf(name string) []string {
+	if tenants := rs.Of(name).Tenants; len(tenants) > 0 {
+		return tenants
+	}
+	return []string{defaultTenant}
+}
+
 // ForTenant returns a store with the secrets of store that a tenant may use. The others do not exist in it.
 func (rs Rules) ForTenant(store Store, tenant string) Store {
 	return rs.ForTenants(store, func(other string) bool { return other == tenant })
@@ -49,10 +57,7 @@ func (rs Rules) ForTenant(store Store, tenant string) Store {
 // ForTenants is like ForTenant for all the tenants for which hasTenant returns true.
 func (rs Rules) ForTenants(store Store, hasTenant func(tenant string) bool) Store {
 	return filteredStore{store, func(name string) bool {
-		tenants := rs.Of(name).Tenants
-		if len(tenants) == 0 {
-			return hasTenant(defaultTenant)
-		}
+		tenants := rs.TenantsOf(name)
 		return slices.Contains(tenants, "*") || slices.ContainsFunc(tenants, hasTenant)
 	}}
 }

@@ -61,13 +61,13 @@ func (s secretHandlers) resolve(
 		value, code, err := s.reveal(ctx, reference)
 		if err == nil {
 			out.Resolved = append(out.Resolved, contract.ResolvedSecret{Reference: reference, Value: value})
-			access.Revealed = append(access.Revealed, reference)
+			access.Revealed = append(access.Revealed, s.audited(reference))
 			continue
 		}
 		out.Errors = append(out.Errors,
 			contract.SecretResolutionError{Reference: reference, Code: code, Message: err.Error()})
 		if code == contract.SecretErrorCodeAccessDenied && s.api.mayAuditDenial(requestInfoFrom(ctx).principal) {
-			access.Denied = append(access.Denied, reference)
+			access.Denied = append(access.Denied, s.audited(reference))
 		}
 	}
 	if len(access.Revealed)+len(access.Denied) > 0 {
@@ -77,6 +77,12 @@ func (s secretHandlers) resolve(
 		}
 	}
 	return out, nil
+}
+
+// audited returns the secret of a valid reference for the audit log.
+func (s secretHandlers) audited(reference string) audit.Secret {
+	name, _ := secret.ParseReference(reference)
+	return audit.Secret{Reference: reference, Tenants: s.api.options.SecretRules.TenantsOf(name)}
 }
 
 // reveal checks the caller's permission before the lookup, so that a denial does not show whether a secret exists.

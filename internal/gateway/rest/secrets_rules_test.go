@@ -51,6 +51,30 @@ func TestSecretsBelongToTenants(t *testing.T) {
 		POST /incidents/search {} -> 200 HOSTED has hosts`)
 }
 
+func TestAuditEntriesAboutSecretsBelongToTheirTenants(t *testing.T) {
+	s := openMultiTenant(t).withOptions(APIOptions{
+		Protected: true, Tenants: true,
+		Secrets: secretstore.Map{"PLAIN": "p", "SHARED": "s", "ALL": "a"},
+		SecretRules: secretstore.Rules{
+			{Names: []string{"SHARED"}, Tenants: []string{"<default>", "red"}},
+			{Names: []string{"ALL"}, Tenants: []string{"*"}},
+		},
+	})
+	expand := strings.NewReplacer("@", "camunda.secrets.").Replace
+	s.as("ada").runScript(expand(`
+		POST /users {"username":"nosy","password":"secret"} -> 201
+		PUT /tenants/red/users/nosy -> 204
+		POST /secrets/resolve {"references":["@PLAIN"]} -> 200 "value":"p"`))
+	s.as("nosy").runScript(expand(`POST /secrets/resolve {"references":["@PLAIN"]} -> 200 ACCESS_DENIED`))
+	s.as("eve").runScript(expand(`POST /secrets/resolve {"references":["@SHARED","@ALL"]} -> 200 "value":"s"`))
+	const reveals = `{"filter":{"operationType":"RESOLVE"},"sort":[{"field":"auditLogKey"}]}`
+	s.as("ada").expectItems("/audit-logs/search", reveals, expand(`[
+		{"entityKey":"@PLAIN","tenantId":"<default>","result":"SUCCESS"},
+		{"entityKey":"@PLAIN","tenantId":"<default>","result":"FAIL"}]`))
+	s.as("eve").expectItems("/audit-logs/search", reveals,
+		expand(`[{"entityKey":"@SHARED","tenantId":"red"},{"entityKey":"@ALL","tenantId":"red"}]`))
+}
+
 func restTaskXML(extensions string) string {
 	return strings.Replace(serviceTaskXML(extensions), `type="work"`, `type="`+bpmn.RESTConnectorType+`"`, 1)
 }
