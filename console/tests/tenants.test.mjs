@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { form, helpers, model, userTask } from './fixtures.mjs'
 import { example, setUpConsole } from './harness.mjs'
 
 const admin = 'admin:long-enough-1'
@@ -153,4 +154,30 @@ test('deployments and signals use the target tenant', async () => {
     items.map((d) => d.tenantId),
     ['north'],
   )
+})
+
+test('a file in a form belongs only to the tenant of its task', async () => {
+  const { button, taskOf, variables, submit } = helpers(s)
+  const deployment = new FormData()
+  deployment.append('tenantId', 'south')
+  for (const [name, text] of [
+    model('upload', userTask('upload', 'assignee="admin"')),
+    form('upload', { file: 'filepicker' }),
+  ])
+    deployment.append('resources', new Blob([text]), name)
+  await s.call('POST', '/deployments', deployment)
+  const { processInstanceKey } = await s.post('/process-instances', {
+    processDefinitionId: 'upload',
+    tenantId: 'south',
+  })
+  await s.open(`/tasks/${(await taskOf(processInstanceKey)).userTaskKey}`)
+  const file = { name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('Receipt') }
+  await s.page.locator('input[type=file]:enabled').setInputFiles(file)
+  await submit(/completion/, () => button(/^Complete\b/).click())
+  const [{ documentId, contentHash }] = JSON.parse((await variables(processInstanceKey)).file)
+  for (const [tenant, status] of Object.entries({ south: 200, north: 404 })) {
+    const headers = { Authorization: `Basic ${btoa(admin)}`, 'X-Tenant': tenant }
+    const response = await fetch(`${s.url}/v2/documents/${documentId}?contentHash=${contentHash}`, { headers })
+    assert.equal(response.status, status, tenant)
+  }
 })

@@ -22,6 +22,7 @@ export interface ApiRequest<O extends Operation> {
   path?: PathOf<O>
   body?: BodyOf<O> | FormData
   query?: Record<string, string>
+  headers?: Record<string, string>
   onHeaders?: (headers: Headers) => void // called for a successful response
 }
 
@@ -57,7 +58,10 @@ export async function callApi<O extends Operation>(
     {
       method,
       signal,
-      headers: isFormData || method === 'GET' ? {} : { 'Content-Type': 'application/json' },
+      headers: {
+        ...(isFormData || method === 'GET' ? {} : { 'Content-Type': 'application/json' }),
+        ...request.headers,
+      },
       body: isFormData
         ? (request.body as FormData)
         : method === 'GET' || method === 'DELETE'

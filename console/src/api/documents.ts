@@ -1,6 +1,7 @@
 import { basePath } from '../lib/base-path'
 import { mapScalars, toJson } from '../lib/json'
 import { callApi, type Schemas } from './client'
+import { tenantHeader } from './tenant'
 
 // Reference identifies an uploaded document in a variable.
 type Reference = Schemas['DocumentReference']
@@ -20,25 +21,25 @@ export const documentUrl = ({ documentId, contentHash, storeId }: Partial<Refere
 // Uploads are cached so that resubmitting a form does not upload its files twice.
 const uploads = new WeakMap<File, Reference>()
 
-// uploadFile stores a file as a document, unless it was already uploaded.
-async function uploadFile(file: File): Promise<Reference> {
+// uploadFile stores a file as a document of a tenant, unless it was already uploaded.
+async function uploadFile(file: File, tenantId?: string): Promise<Reference> {
   const uploaded = uploads.get(file)
   if (uploaded) return uploaded
   const body = new FormData()
   body.append('file', file, file.name)
-  const reference = (await callApi('createDocument', { body })) as unknown as Reference
+  const reference = (await callApi('createDocument', { body, headers: tenantHeader(tenantId) })) as unknown as Reference
   uploads.set(file, reference)
   return reference
 }
 
 // uploadFormFiles uploads the selected files and replaces their form-js placeholders with document references.
-export async function uploadFormFiles(data: Record<string, unknown>, files: Map<string, File[]>) {
+export async function uploadFormFiles(data: Record<string, unknown>, files: Map<string, File[]>, tenantId?: string) {
   const text = toJson(data)
   const documents = new Map<string, Reference[]>()
   for (const [key, selected] of files) {
     if (!text.includes(toJson(key))) continue // its field is hidden
     documents.set(key, [])
-    for (const file of selected) documents.get(key)!.push(await uploadFile(file))
+    for (const file of selected) documents.get(key)!.push(await uploadFile(file, tenantId))
   }
   return mapScalars(data, (scalar) => documents.get(scalar as string) ?? scalar) as Record<string, unknown>
 }

@@ -46,6 +46,9 @@ export const showsMultipleTenants = () => !selectedTenant() && userTenants.lengt
 export const tenantQuery = (id?: string, separator = '?') =>
   showsMultipleTenants() && id ? `${separator}tenant=${encodeURIComponent(id)}` : ''
 
+// tenantHeader returns the header that limits one request to a tenant. It is empty without multi-tenancy.
+export const tenantHeader = (id?: string): Record<string, string> => (userTenants.length && id ? { [header]: id } : {})
+
 // tenantField returns the tenantId field of a command, defaulting to the selected tenant. It is empty without multi-
 // tenancy.
 export function tenantField(tenantId?: string): { tenantId?: string } {

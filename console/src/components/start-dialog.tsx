@@ -139,6 +139,7 @@ export function StartDialog({ process, definition, tenant: owner, onClose }: Sta
               ref={handle}
               draftId={`start-${key}`}
               schema={form.schema}
+              tenantId={form.tenantId}
               variables={[]}
               readOnly={false}
               onDraftSaved={() => {}}

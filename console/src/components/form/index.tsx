@@ -17,6 +17,7 @@ interface FormProps {
   ref: Ref<FormHandle>
   draftId?: string // identifies the draft; without it no draft is read or saved
   schema: string
+  tenantId: string | undefined // owns the uploaded files
   variables: Variable[]
   loadVariables?: () => Promise<Variable[]> // detects stale values on submission
   readOnly: boolean
@@ -28,7 +29,7 @@ const fixedLabels = () =>
   ({ '--select-label': `"${t('Select')}"`, '--browse-label': `"${t('Browse')}"` }) as CSSProperties
 
 // Form displays a deployed form. Edited fields are saved in this browser until the form is submitted.
-export function Form({ ref, draftId, schema, variables, loadVariables, readOnly, onDraftSaved }: FormProps) {
+export function Form({ ref, draftId, schema, tenantId, variables, loadVariables, readOnly, onDraftSaved }: FormProps) {
   const container = useRef<HTMLDivElement>(null)
   const session = useRef<FormSession>(undefined)
   const [failure, setFailure] = useState('')
@@ -55,7 +56,7 @@ export function Form({ ref, draftId, schema, variables, loadVariables, readOnly,
   useEffect(() => session.current?.viewer.setProperty('readOnly', readOnly), [readOnly])
   useImperativeHandle(ref, () => ({
     async submit() {
-      const result = failure ? undefined : await session.current?.submit()
+      const result = failure ? undefined : await session.current?.submit(tenantId)
       if (!result || !loadVariables) return result
       const current = await loadVariables()
       const stale = changedSinceShown(current)

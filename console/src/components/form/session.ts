@@ -46,8 +46,8 @@ export class FormSession {
     })
   }
 
-  // submit uploads the selected files and returns the variables to send, or undefined if the form is invalid.
-  async submit(): Promise<JsonObject | undefined> {
+  // submit uploads the selected files for a tenant. It returns the variables to send, or undefined for an invalid form.
+  async submit(tenantId?: string): Promise<JsonObject | undefined> {
     // Date and time fields commit their text on blur, through two rounds of effects.
     this.container.querySelector<HTMLElement>(':focus')?.blur()
     await afterPaint()
@@ -75,6 +75,7 @@ export class FormSession {
         lists.map((list) => list.valuePath),
       ),
       files,
+      tenantId,
     )
   }
 

@@ -127,6 +127,7 @@ function LoadedTask({ task, query, username, onDone }: TaskPanelProps & { task: 
                 ref={form}
                 draftId={task.completionDate ? undefined : key}
                 schema={schema}
+                tenantId={task.tenantId}
                 readOnly={readOnly}
                 variables={variables.data!}
                 loadVariables={loadVariables}
