@@ -104,7 +104,7 @@ func (a *API) createProcessInstance(
 	}
 	created, err := executeWithTimeout[*engine.Created](ctx, a, limit, cmd)
 	if err == nil && body.AwaitCompletion {
-		err = waitingRequests{a}.checkResultRecipient(ctx, created)
+		err = deliveryChecks{a}.checkResultRecipient(ctx, created)
 	}
 	if err != nil {
 		return nil, err

@@ -142,9 +142,9 @@ func (a *API) activateJobs(ctx context.Context, in *contract.ActivateJobsInput) 
 	if cmd.Wait == 0 {
 		cmd.Wait = a.options.RequestTimeout.Milliseconds()
 	}
-	waiting, delay := waitingRequests{a}, time.Duration(0)
+	waiting, delay := deliveryChecks{a}, time.Duration(0)
 	if cmd.Wait > 0 && !waiting.canGetJobs(ctx, cmd) { // the engine still rejects tenants of others
-		delay, cmd.Wait = min(time.Duration(cmd.Wait)*time.Millisecond, futilePollDelay), -1
+		delay, cmd.Wait = min(time.Duration(cmd.Wait)*time.Millisecond, deniedPollDelay), -1
 	}
 	jobs, err := secretHandlers{a}.activate(ctx, cmd)
 	if err == nil {

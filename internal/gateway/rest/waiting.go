@@ -13,39 +13,39 @@ import (
 const (
 	// maxRequestTimeout caps the requestTimeout of long polls and of creations that await their result.
 	maxRequestTimeout = time.Hour
-	// futilePollDelay is how long the poll of a caller who can get no job takes. An error would stop some clients'
+	// deniedPollDelay is how long the poll of a caller who can get no job takes. An error would stop some clients'
 	// workers for good, and an immediate response would make others poll in a busy loop.
-	futilePollDelay = time.Second
+	deniedPollDelay = time.Second
 )
 
 // capRequestTimeout caps a requestTimeout in milliseconds.
 func capRequestTimeout(millis int64) int64 { return min(millis, maxRequestTimeout.Milliseconds()) }
 
-// waitingRequests checks the caller of a request again when its result is ready, because credentials and permissions
+// deliveryChecks checks the caller of a request again when its result is ready, because credentials and permissions
 // can be revoked while a request waits. The checks need no hashing, signature verification or I/O.
-type waitingRequests struct{ api *API }
+type deliveryChecks struct{ api *API }
 
 var activationRule = identity.RuleOf("activateJobs")
 
 // canGetJobs reports whether the caller may work on the jobs of at least one process in at least one tenant.
-func (q waitingRequests) canGetJobs(ctx context.Context, cmd *engine.ActivateJobs) bool {
-	access := q.api.cluster.Access(requestInfoFrom(ctx).principal)
+func (d deliveryChecks) canGetJobs(ctx context.Context, cmd *engine.ActivateJobs) bool {
+	access := d.api.cluster.Access(requestInfoFrom(ctx).principal)
 	return access == nil || len(cmd.Tenants) > 0 && access.Permits(activationRule, identity.Subject{})
 }
 
 // deliverableJobs returns the activated jobs that the caller may still receive, and releases the others.
-func (q waitingRequests) deliverableJobs(
+func (d deliveryChecks) deliverableJobs(
 	ctx context.Context, jobs []engine.ActivatedJob,
 ) ([]engine.ActivatedJob, error) {
-	if len(jobs) == 0 || !q.api.options.Protected {
+	if len(jobs) == 0 || !d.api.options.Protected {
 		return jobs, nil
 	}
-	access, problem := q.currentAccess(ctx)
+	access, problem := d.currentAccess(ctx)
 	if problem == nil {
-		problem = q.checkTokenExpiry(ctx)
+		problem = d.checkTokenExpiry(ctx)
 	}
 	if problem != nil {
-		q.api.cluster.ReturnJobs(jobs)
+		d.api.cluster.ReturnJobs(jobs)
 		return nil, problem
 	}
 	if access == nil {
@@ -59,18 +59,18 @@ func (q waitingRequests) deliverableJobs(
 			forbidden = append(forbidden, j)
 		}
 	}
-	q.api.cluster.ReturnJobs(forbidden)
+	d.api.cluster.ReturnJobs(forbidden)
 	return permitted, nil
 }
 
 // checkResultRecipient returns a problem if the caller may not receive the result of an awaited process instance any
 // more. Its status is never 401 or 503, after which clients would start a second instance. A token may have expired
 // meanwhile, because the caller cannot renew it for a running request.
-func (q waitingRequests) checkResultRecipient(ctx context.Context, created *engine.Created) error {
-	if !q.api.options.Protected {
+func (d deliveryChecks) checkResultRecipient(ctx context.Context, created *engine.Created) error {
+	if !d.api.options.Protected {
 		return nil
 	}
-	access, problem := q.currentAccess(ctx)
+	access, problem := d.currentAccess(ctx)
 	if problem == nil && (access == nil || access.HasTenant(created.Tenant) &&
 		access.Permits(identity.RuleOf("createProcessInstance"), identity.Subject{ID: created.ProcessID})) {
 		return nil
@@ -86,8 +86,8 @@ func (q waitingRequests) checkResultRecipient(ctx context.Context, created *engi
 // currentAccess returns the caller's current permissions, which are nil without access checks. It returns a problem if
 // the caller is disabled, if its user, password, API token or session is gone, or if this node may have missed a
 // revocation.
-func (q waitingRequests) currentAccess(ctx context.Context) (*identity.Access, *Problem) {
-	a, r := q.api, requestInfoFrom(ctx)
+func (d deliveryChecks) currentAccess(ctx context.Context) (*identity.Access, *Problem) {
+	a, r := d.api, requestInfoFrom(ctx)
 	if err := a.cluster.DatabaseErr(); err != nil {
 		return nil, unverifiableCaller(err)
 	}
@@ -118,11 +118,11 @@ func (q waitingRequests) currentAccess(ctx context.Context) (*identity.Access, *
 }
 
 // checkTokenExpiry returns a problem if the request has a bearer token that has expired.
-func (q waitingRequests) checkTokenExpiry(ctx context.Context) *Problem {
+func (d deliveryChecks) checkTokenExpiry(ctx context.Context) *Problem {
 	if claims := requestInfoFrom(ctx).claims; claims != nil && ctx.Value(sessionKey{}) == nil {
-		if err := q.api.options.Provider.CheckTimes(claims); err != nil {
-			return q.api.unauthorized("the token is invalid: " + err.Error())
+		if err := d.api.options.Provider.CheckTimes(claims); err != nil {
+			return d.api.unauthorized("the token is invalid: " + err.Error())
 		}
 	}
-	return apiTokens(q).checkExpiry(q.api.cluster.Directory().APIToken(requestInfoFrom(ctx).principal.APITokenID))
+	return apiTokens(d).checkExpiry(d.api.cluster.Directory().APIToken(requestInfoFrom(ctx).principal.APITokenID))
 }
