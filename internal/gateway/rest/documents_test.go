@@ -283,7 +283,9 @@ func FuzzUpload(f *testing.F) {
 func TestDocumentsAreNotServedAsCode(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.expect(s.upload("/documents?documentId=code", "file=a.js: hello"), 201)
-	for destination, want := range map[string]int{"script": 403, "serviceworker": 403, "style": 403, "image": 200} {
+	for destination, want := range map[string]int{
+		"script": 403, "serviceworker": 403, "style": 403, "json": 403, "future": 403, "image": 200, "iframe": 200,
+	} {
 		r, err := http.NewRequest("GET", s.url+"/documents/code?contentHash="+hello, nil)
 		if err != nil {
 			t.Fatal(err)

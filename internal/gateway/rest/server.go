@@ -97,18 +97,19 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.notFound(tracked, r)
 		return
 	}
-	if destination := r.Header.Get("Sec-Fetch-Dest"); slices.Contains(codeDestinations, destination) {
+	if destination := r.Header.Get("Sec-Fetch-Dest"); !slices.Contains(passiveDestinations, destination) {
 		s.fail(tracked, r, problemf(http.StatusForbidden, TitleForbidden,
-			"a browser may not load a response of the API as %s, because users control documents and resources",
+			"a browser may not load a response of the API as %.20q, because users control documents and resources",
 			destination))
 		return
 	}
 	s.mux.ServeHTTP(tracked, r)
 }
 
-// codeDestinations are the values of Sec-Fetch-Dest with which a browser runs a response or applies it to a page.
-var codeDestinations = []string{
-	"script", "worker", "sharedworker", "serviceworker", "audioworklet", "paintworklet", "style", "xslt",
+// passiveDestinations are the values of Sec-Fetch-Dest with which a browser neither runs a response in a page nor
+// applies it to one. Webhooks allow fewer, because a GET request to them has effects.
+var passiveDestinations = []string{
+	"", "empty", "document", "iframe", "frame", "embed", "object", "image", "audio", "video",
 }
 
 // setSecurityHeaders keeps browsers from caching, framing or rendering a response.
