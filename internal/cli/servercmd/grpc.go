@@ -31,7 +31,8 @@ func (s *server) listenGRPC() (err error) {
 		}
 		host = apiHost
 	}
-	s.grpcListener, err = management.Listen(net.JoinHostPort(host, port), "grpc", s.cfg.TrustedProxies...)
+	s.grpcListener, err = management.ListenWithLimit(net.JoinHostPort(host, port), "grpc", grpc.MaxConnections,
+		s.cfg.TrustedProxies)
 	if err != nil && isDefault {
 		slog.Warn("The gRPC API is disabled because its port is unavailable.", "error", err)
 		return nil

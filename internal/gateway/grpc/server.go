@@ -18,14 +18,15 @@ import (
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/reflection"
 
-	"github.com/tutti-io/tutti/internal/fairshare"
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
 
+// MaxConnections is the number of connections to which the caller of Server.Serve must limit its listener.
+const MaxConnections = 2000
+
 // Transport limits.
 const (
-	maxConnections       = 2000
 	maxStreams           = 500              // concurrent calls per connection
 	maxActivationRequest = 64 << 10         // bytes
 	streamWindowSize     = 64 << 10         // flow-control window per call, in bytes
@@ -117,10 +118,8 @@ func NewServer(o Options) *Server {
 // MarkStarted makes health checks report SERVING. See Options.IsStarting.
 func (s *Server) MarkStarted() { s.health.Resume() }
 
-// Serve accepts connections until Stop is called, and then returns nil.
-func (s *Server) Serve(at net.Listener) error {
-	return s.inner.Serve(fairshare.LimitListener(at, maxConnections, s.admission.proxies))
-}
+// Serve accepts connections until Stop is called, and then returns nil. See MaxConnections.
+func (s *Server) Serve(at net.Listener) error { return s.inner.Serve(at) }
 
 // Stop rejects new calls and waits for running calls. It cancels them when ctx is done.
 func (s *Server) Stop(ctx context.Context) {

@@ -23,10 +23,15 @@ const (
 // Listen opens a TCP listener with a connection limit below the open file limit. Each client address gets a share of
 // it, except for those of proxies. Errors mention flag, the option that sets the address.
 func Listen(address, flag string, proxies ...netip.Prefix) (net.Listener, error) {
+	return ListenWithLimit(address, flag, maxConnections, proxies)
+}
+
+// ListenWithLimit is like Listen for a server that accepts at most limit connections.
+func ListenWithLimit(address, flag string, limit int, proxies []netip.Prefix) (net.Listener, error) {
 	listener, err := listenTCP(address)
 	switch {
 	case err == nil:
-		capacity := int(max(1, min(openFileLimit()/fileLimitDivisor, maxConnections)))
+		capacity := int(max(1, min(openFileLimit()/fileLimitDivisor, uint64(limit))))
 		return fairshare.LimitListener(listener, capacity, proxies), nil
 	case errors.Is(err, syscall.EADDRINUSE):
 		return nil, fmt.Errorf("another process listens on %s already: stop it, or choose another address with --%s",
