@@ -15,7 +15,7 @@ import (
 type Options struct {
 	Cluster     *client.Client // the gateway must know it as the built-in connector; see secret.Deferred
 	Secrets     secretstore.Store
-	SecretRules secretstore.Rules // see CheckSecretHosts
+	SecretRules SecretRules
 	Egress      EgressPolicy
 	Proxies     Proxies
 	Limit       int64 // maximum bytes of a response or webhook body; defaults to 4 MiB

@@ -30,7 +30,7 @@ const webhookTimeout = 30 * time.Second
 type webhookHandler struct {
 	cluster  *client.Client
 	secrets  secretstore.Store
-	rules    secretstore.Rules
+	rules    SecretRules
 	webhooks *webhookRegistry
 	limit    int64
 	budget   *bodyBudget

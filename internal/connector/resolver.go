@@ -23,7 +23,7 @@ import (
 // replace the markers after the last evaluation, so an input expression cannot transform or test a secret.
 type secretResolver struct {
 	secrets      secretstore.Store // of one tenant
-	rules        secretstore.Rules
+	rules        SecretRules
 	isForWebhook bool
 	deferred     map[string]secret.Deferred // the secrets that came with the job, by name
 	restricted   []string                   // names of the used secrets that may be sent only to certain hosts

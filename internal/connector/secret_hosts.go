@@ -11,18 +11,27 @@ import (
 	"github.com/tutti-io/tutti/internal/secretstore"
 )
 
-// CheckSecretHosts returns an error if a rule has an invalid host.
-func CheckSecretHosts(rules secretstore.Rules) error {
+// SecretRules holds the rules for secrets with their parsed hosts. The zero value has no rules.
+type SecretRules struct {
+	secretstore.Rules
+	hosts map[string]Hosts // by the first name of a rule
+}
+
+// ParseSecretRules parses the hosts of rules. Every rule must have a name, and no two rules the same.
+func ParseSecretRules(rules secretstore.Rules) (SecretRules, error) {
+	parsed := SecretRules{rules, map[string]Hosts{}}
 	for _, r := range rules {
 		hosts, err := ParseHosts(r.Hosts)
 		if err != nil {
-			return err
+			return SecretRules{}, err
 		}
 		if hosts.public {
-			return fmt.Errorf("expected names, addresses or networks as the hosts of %s, found public", r.Names[0])
+			return SecretRules{}, fmt.Errorf("expected names, addresses or networks as the hosts of %s, found public",
+				r.Names[0])
 		}
+		parsed.hosts[r.Names[0]] = hosts
 	}
-	return nil
+	return parsed, nil
 }
 
 // noteUse records that a job uses a secret, for checkDestination. It returns an error if the secret is restricted to
@@ -43,18 +52,15 @@ func (sr *secretResolver) noteUse(name string) error {
 // secret.
 func (sr *secretResolver) checkDestination(r *http.Request) error {
 	for _, name := range sr.restricted {
-		patterns := sr.rules.Of(name).Hosts
-		allowed, err := ParseHosts(patterns)
-		if err != nil {
-			return err
-		}
+		rule := sr.rules.Of(name)
+		allowed := sr.rules.hosts[rule.Names[0]]
 		for _, host := range []string{r.URL.Hostname(), (&url.URL{Host: r.Host}).Hostname()} {
 			if address, err := netip.ParseAddr(host); err == nil && allowed.hasAddress(address.Unmap()) ||
 				err != nil && allowed.hasName(host) {
 				continue
 			}
 			return modelErrorf("the secret %s may be sent only to %s (tutti.secrets.rules), but the request is for "+
-				"another host", name, strings.Join(patterns, ", "))
+				"another host", name, strings.Join(rule.Hosts, ", "))
 		}
 	}
 	return nil

@@ -12,13 +12,15 @@ import (
 )
 
 func TestSecretsGoOnlyToTheirTenantsAndHosts(t *testing.T) {
-	w := open(t, func(o *connector.Options) {
-		o.SecretRules = secretstore.Rules{
-			{Names: []string{"KEY"}, Hosts: []string{"localhost"}},
-			{Names: []string{"PATH"}, Hosts: []string{"127.0.0.0/8"}},
-			{Names: []string{"TOKEN"}, Tenants: []string{"north"}},
-		}
+	rules, err := connector.ParseSecretRules(secretstore.Rules{
+		{Names: []string{"KEY"}, Hosts: []string{"localhost"}},
+		{Names: []string{"PATH"}, Hosts: []string{"127.0.0.0/8"}},
+		{Names: []string{"TOKEN"}, Tenants: []string{"north"}},
 	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := open(t, func(o *connector.Options) { o.SecretRules = rules })
 	var requests atomic.Int32
 	byAddress := serve(t, func(http.ResponseWriter, *http.Request) { requests.Add(1) }).URL
 	byName := strings.Replace(byAddress, "127.0.0.1", "localhost", 1)

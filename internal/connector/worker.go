@@ -19,7 +19,7 @@ const concurrency = 32
 type httpWorker struct {
 	cluster *client.Client
 	secrets secretstore.Store
-	rules   secretstore.Rules
+	rules   SecretRules
 	models  *inputCache
 	sender  *httpSender
 }

@@ -12,7 +12,7 @@ import (
 // secretStores holds the server's secrets, separated by whether the API can list and reveal them.
 type secretStores struct {
 	revealable, jobOnly secretstore.Chain
-	rules               secretstore.Rules
+	rules               connector.SecretRules
 }
 
 // openSecretStores returns the configured stores after checking that they are readable.
@@ -36,10 +36,11 @@ func openSecretStores(ctx context.Context, cfg config.Config, environ []string) 
 	if cfg.Secrets.ExposeConnectorSecrets {
 		s = secretStores{revealable: s.all()}
 	}
+	var rules secretstore.Rules
 	for _, r := range cfg.Secrets.Rules {
-		s.rules = append(s.rules, secretstore.Rule(r))
+		rules = append(rules, secretstore.Rule(r))
 	}
-	if err := connector.CheckSecretHosts(s.rules); err != nil {
+	if s.rules, err = connector.ParseSecretRules(rules); err != nil {
 		return s, fmt.Errorf("tutti.secrets.rules: %w", err)
 	}
 	return s, nil

@@ -226,7 +226,7 @@ func startServer(
 	o := clusterOptions(cfg, build, s.apiListener.Addr().String())
 	o.Protected, o.MinPasswordLength = s.authEnabled, s.minPasswordLength()
 	o.Secrets, o.JobOnlySecrets = secrets.revealable, secrets.jobOnly
-	o.SecretRules, o.BuiltInConnectors = secrets.rules, cfg.Connectors.Enabled
+	o.SecretRules, o.BuiltInConnectors = secrets.rules.Rules, cfg.Connectors.Enabled
 	o.Backups, o.OnDataReplaced = s.backups, s.onDataReplaced
 	if o.Database, err = s.openDatabase(ctx, registry); err != nil {
 		return nil, err
