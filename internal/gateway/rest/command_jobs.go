@@ -142,13 +142,13 @@ func (a *API) activateJobs(ctx context.Context, in *contract.ActivateJobsInput) 
 	if cmd.Wait == 0 {
 		cmd.Wait = a.options.RequestTimeout.Milliseconds()
 	}
-	waiting, delay := deliveryChecks{a}, time.Duration(0)
-	if cmd.Wait > 0 && !waiting.canGetJobs(ctx, cmd) { // the engine still rejects tenants of others
+	checks, delay := deliveryChecks{a}, time.Duration(0)
+	if cmd.Wait > 0 && !checks.canGetJobs(ctx, cmd) { // the engine still rejects tenants of others
 		delay, cmd.Wait = min(time.Duration(cmd.Wait)*time.Millisecond, deniedPollDelay), -1
 	}
 	jobs, err := secretHandlers{a}.activate(ctx, cmd)
 	if err == nil {
-		jobs, err = waiting.deliverableJobs(ctx, jobs)
+		jobs, err = checks.deliverableJobs(ctx, jobs)
 	}
 	if err != nil {
 		return nil, err
