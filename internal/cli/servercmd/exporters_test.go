@@ -123,7 +123,7 @@ func TestExportedEventsFollowTheLifecycle(t *testing.T) {
 		"element-instance.terminated process-instance.terminated"))
 }
 
-func TestAuditLogIsExportedAcrossARestart(t *testing.T) {
+func TestExportedEventsIncludeTheAuditLogAfterARestart(t *testing.T) {
 	o, r := startExporting(t, func(_ *config.Config, e *config.Exporter) { e.Types = []string{"audit-log.*"} })
 	o.admin("exporting pause", "PAUSED")
 	o.deploy()
