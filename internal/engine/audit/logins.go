@@ -2,7 +2,6 @@ package audit
 
 import (
 	"math"
-	"net/netip"
 
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/record"
@@ -61,13 +60,13 @@ type failureClass struct {
 // LoginLimiter rate-limits the entries for failed logins and lockouts, which anonymous clients cause. The zero value is
 // ready to use. It is not safe for concurrent use.
 type LoginLimiter struct {
-	byClass     map[failureClass]*window[netip.Prefix]
+	byClass     map[failureClass]*window[string]
 	lockedUsers window[string] // bounded by the number of users
 }
 
 // Allow is like DenialLimiter.Allow for a failure that an address has caused. It always allows the first lockout of
 // each existing user in a period, so that no flood can hide an attack on a user.
-func (l *LoginLimiter) Allow(c *RecordLogin, address netip.Prefix, now int64) (keep bool, missed int) {
+func (l *LoginLimiter) Allow(c *RecordLogin, address string, now int64) (keep bool, missed int) {
 	class := failureClass{c.Event, c.Username != ""}
 	if class == (failureClass{Lockout, true}) {
 		if isFirst, _ := l.lockedUsers.allow(c.Username, now, 1, math.MaxInt); isFirst {
@@ -75,10 +74,10 @@ func (l *LoginLimiter) Allow(c *RecordLogin, address netip.Prefix, now int64) (k
 		}
 	}
 	if l.byClass == nil {
-		l.byClass = map[failureClass]*window[netip.Prefix]{}
+		l.byClass = map[failureClass]*window[string]{}
 	}
 	if l.byClass[class] == nil {
-		l.byClass[class] = &window[netip.Prefix]{}
+		l.byClass[class] = &window[string]{}
 	}
 	return l.byClass[class].allow(address, now, maxLoginFailuresPerAddress, maxLoginFailures)
 }

@@ -2,7 +2,6 @@ package audit
 
 import (
 	"fmt"
-	"net/netip"
 	"testing"
 )
 
@@ -10,7 +9,7 @@ func TestLoginFloodIsLimitedAndHidesNoLockout(t *testing.T) {
 	var l LoginLimiter
 	flood := func(c RecordLogin, addresses int, now int64) (kept, missed int) {
 		for i := range 1000 {
-			keep, n := l.Allow(&c, netip.MustParsePrefix(fmt.Sprintf("192.0.2.%d/32", i%addresses)), now)
+			keep, n := l.Allow(&c, fmt.Sprintf("192.0.2.%d/32", i%addresses), now)
 			if missed += n; keep {
 				kept++
 			}

@@ -31,8 +31,9 @@ func (l *loginAuditor) recordFailure(r *http.Request, actor identity.Principal, 
 	if !l.api.options.Protected { // some clients send default credentials to every server
 		return
 	}
+	address := fairshare.AddressKey(r.RemoteAddr, nil).String()
 	l.mu.Lock()
-	keep, missed := l.limiter.Allow(&failure, fairshare.AddressKey(r.RemoteAddr, nil), time.Now().UnixMilli())
+	keep, missed := l.limiter.Allow(&failure, address, time.Now().UnixMilli())
 	l.mu.Unlock()
 	if missed > 0 {
 		l.api.options.Logger.Warn("Some failed logins were not audited because of the rate limit.",
