@@ -41,7 +41,8 @@ func expectLoginEntries(t *testing.T, api *API, want ...string) {
 func basicAuthStep(username, password, want string) []string {
 	r := http.Request{Header: http.Header{}}
 	r.SetBasicAuth(username, password)
-	return []string{"basic authentication", "GET", "/v2/topology", "", want, "Authorization", r.Header.Get("Authorization")}
+	return []string{"basic authentication", "GET", "/v2/topology", "", want,
+		"Authorization", r.Header.Get("Authorization")}
 }
 
 func TestPasswordLoginsAreAudited(t *testing.T) {

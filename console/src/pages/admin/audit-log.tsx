@@ -17,7 +17,7 @@ import { suggestResources } from './resources'
 type Entry = ItemOf<'searchAuditLogs'>
 type Filter = FilterOf<'searchAuditLogs'>
 
-// Entries about logins have the operation type UNKNOWN, because the API has none for them. Their description starts with
+// Entries about logins have the operation type UNKNOWN, because the API has none for them. A description starts with
 // the event, as in "failed login from 192.0.2.1".
 const loginEvent = (e: Entry) => e.operationType === 'UNKNOWN' && e.entityDescription?.split(' from ')[0]
 const operations = enumField<Filter>('Operation', 'operationType', enums.AuditLogOperationTypeEnum)
