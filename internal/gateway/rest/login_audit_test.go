@@ -11,7 +11,9 @@ import (
 
 	"github.com/oauth2-proxy/mockoidc"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/auth/oidc"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -67,6 +69,20 @@ func TestPasswordLoginsAreAudited(t *testing.T) {
 		"ada|ada|FAIL|failed login from 127.0.0.1: wrong current password",
 		"ada|ada|SUCCESS|logout from 127.0.0.1")
 	s.as("ada").runScript(`POST /audit-logs/search {"filter":{"operationType":"UPDATE"}} -> 200 "totalItems":0`)
+}
+
+func TestLoginOfADisabledUserIsAudited(t *testing.T) {
+	s := openProtected(t)
+	s.as("ada").runScript(`POST /users {"username":"bo","password":"secret"} -> 201`)
+	disable := &globaltables.DisableUser{}
+	disable.User.Username = "bo"
+	if _, err := s.cluster.Execute(t.Context(), identity.Principal{Ref: identity.Ref{Type: "USER", ID: "ada"}},
+		disable); err != nil {
+		t.Fatal(err)
+	}
+	b, sessions := s.browse(APIOptions{Protected: true})
+	b.runSteps(loginStep("bo", "secret", "403"))
+	expectLoginEntries(t, sessions.api, "|bo|FAIL|failed login from 127.0.0.1: disabled user")
 }
 
 func TestWrongPasswordsAreNotAuditedWithoutAuthentication(t *testing.T) {

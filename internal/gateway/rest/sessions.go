@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"mime"
-	"net"
 	"net/http"
 	"net/url"
 	"strings"
@@ -218,12 +217,16 @@ func (s *Sessions) startSession(w http.ResponseWriter, r *http.Request, principa
 		principal.IDToken = sessionCipher(token).Seal(nil, nil, principal.IDToken, nil)
 	}
 	principal.ID, principal.CreatedAt = sessionID(token), now.UnixMilli()
-	principal.Address, _, _ = net.SplitHostPort(r.RemoteAddr)
+	principal.Address = clientAddress(r)
 	principal.UserAgent = strings.ToValidUTF8(r.UserAgent()[:min(len(r.UserAgent()), maxUserAgent)], "")
 	if err := s.api.executeAs(r, identity.Principal{}, &globaltables.OpenSession{
 		Session:      principal,
 		ExpireBefore: now.Add(-maxSessionAge).UnixMilli(),
 	}); err != nil {
+		if err.Status == http.StatusForbidden {
+			s.api.logins.recordFailure(r, identity.Principal{},
+				audit.RecordLogin{Event: audit.FailedLogin, Username: principal.Username, Reason: "disabled user"})
+		}
 		return err
 	}
 	if p := s.api.logins.recordSuccess(r, audit.Login, principal.Username); p != nil {
