@@ -44,6 +44,10 @@ var quotaModel = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODE
 	quotaProcess("bySignal", `<signalEventDefinition signalRef="s"/>`, "") +
 	quotaProcess("byCondition",
 		`<conditionalEventDefinition><condition>=ready</condition></conditionalEventDefinition>`, "") +
+	quotaProcess("thrower", "", `<intermediateThrowEvent id="thrower2"><messageEventDefinition messageRef="m">
+<extensionElements><zeebe:publishMessage correlationKey="=key"/></extensionElements>
+</messageEventDefinition></intermediateThrowEvent><sequenceFlow id="thrower4" sourceRef="thrower2" targetRef="reply"/>
+<userTask id="reply"/>`) +
 	quotaProcess("forMessage", "", `<receiveTask id="forMessage2" messageRef="m"/>`) +
 	quotaProcess("forSignal", "",
 		`<intermediateCatchEvent id="forSignal2"><signalEventDefinition signalRef="s"/></intermediateCatchEvent>`) +
@@ -294,6 +298,7 @@ func TestQuotaOfRequestRateForGateways(t *testing.T) {
 			t.Errorf("the message of a webhook returns %s", text)
 		}
 	}
+	s.expect("ada", "POST /v2/messages/publication", `{"name":"other","tenantId":"red"}`, 200)
 }
 
 func TestQuotaOfActiveInstances(t *testing.T) {
@@ -335,6 +340,28 @@ func TestQuotaOfActiveInstances(t *testing.T) {
 	if !strings.Contains(found, `"totalItems":2,`) {
 		t.Errorf("the waiting instances have not completed: %s", found)
 	}
+}
+
+func TestQuotaDoesNotDropThrownMessages(t *testing.T) {
+	s := openQuotaServer(t, tutti.Options{Quotas: tutti.Quotas{Tenant: tutti.QuotaLimits{ActiveInstances: 1}}})
+	s.expect("ada", postInstance, creation("thrower", "red"), 200)
+	s.waitIdle()
+	found := s.expect("ada", postSearch, `{"filter":{"processDefinitionId":"byMessage"}}`, 200)
+	if !strings.Contains(found, `"totalItems":1,`) {
+		t.Errorf("the message has not started an instance: %s", found)
+	}
+}
+
+// Each of two partitions has a share of 2. Signals start their instances on the first, up to twice its share.
+func TestQuotaBoundsSignalStartsOnSeveralPartitions(t *testing.T) {
+	s := openQuotaServer(t, tutti.Options{
+		Partitions: 2, Quotas: tutti.Quotas{Tenant: tutti.QuotaLimits{ActiveInstances: 4}},
+	})
+	for range 4 {
+		s.expect("ada", "POST /v2/signals/broadcast", `{"signalName":"go","tenantId":"red"}`, 200)
+	}
+	s.expectRefusal("ada", "POST /v2/signals/broadcast", `{"signalName":"go","tenantId":"red"}`, "active-instances")
+	s.expect("ada", "POST /v2/signals/broadcast", `{"signalName":"starts nothing","tenantId":"red"}`, 200)
 }
 
 func upload(sizes ...int) string {
@@ -433,6 +460,9 @@ func TestQuotaOfDocumentBytes(t *testing.T) {
 	s.expectRefusal("ada", post("files", "c"), upload(9000), red)
 	s.expect("ada", "PUT /v2/clock", fmt.Sprintf(`{"timestamp":%d}`, expiry.UnixMilli()), 204)
 	s.expect("ada", post("files", "c"), upload(9000), 201)
+	if _, err := other.Open(t.Context(), "b"); err == nil { // by its clock, the document has not expired
+		t.Error("the expired document is still in the bucket, although it no longer counts")
+	}
 }
 
 func TestQuotasWithoutEffectAreRejected(t *testing.T) {

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
@@ -54,20 +55,47 @@ func (d Documents) Reserve(
 	// A client that disconnects must not leave a reservation behind.
 	reserveCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), chargeTimeout)
 	defer cancel()
-	key, err := d.c.Execute(reserveCtx, identity.Principal{}, &engine.ReserveDocumentBytes{Owners: owners, Bytes: bytes})
+	reserve := &engine.ReserveDocumentBytes{Owners: owners, Bytes: bytes}
+	key, err := d.c.Execute(reserveCtx, identity.Principal{}, reserve)
+	if engine.QuotaRefusalOf(err) != nil && deleteExpiredDocuments(reserveCtx, d.c) {
+		key, err = d.c.Execute(reserveCtx, identity.Principal{}, reserve)
+	}
 	if err != nil {
 		return nil, err
 	}
 	return func(stored []StoredDocument) {
 		cmd := &engine.ReplaceDocumentCharge{Key: key.(int64), Owners: owners}
 		for _, doc := range stored {
-			cmd.Stored = append(cmd.Stored,
-				state.DocumentCharge{Name: d.chargeName(doc.ID), Bytes: doc.Bytes, ExpiresAt: doc.ExpiresAt})
+			cmd.Stored = append(cmd.Stored, state.DocumentCharge{
+				Name: d.chargeName(doc.ID), Bytes: doc.Bytes, ExpiresAt: doc.ExpiresAt, InBucket: d.bucket != nil,
+			})
 		}
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), chargeTimeout)
 		defer cancel()
 		d.replaceCharge(ctx, cmd)
 	}, nil
+}
+
+// deleteExpiredDocuments deletes some expired documents from their buckets, which frees their bytes. It reports whether
+// it has found any. It stops after half of chargeTimeout; the next refused upload continues.
+func deleteExpiredDocuments(ctx context.Context, c *Cluster) bool {
+	ctx, cancel := context.WithTimeout(ctx, chargeTimeout/2)
+	defer cancel()
+	var expired []*state.DocumentCharge
+	if c.WaitApplied(ctx) != nil || c.viewGlobals(func(tx *state.Tx) { expired = tx.Quotas.ExpiredCharges(100) }) != nil {
+		return false
+	}
+	for _, charge := range expired {
+		store, id, _ := strings.Cut(charge.Name, "/")
+		switch documents, exists := c.DocumentsIn(store); {
+		case ctx.Err() != nil:
+		case exists:
+			documents.ReleaseIfMissing(ctx, id) // opening an expired document deletes it
+		default: // the store was removed from the configuration
+			documents.replaceCharge(ctx, &engine.ReplaceDocumentCharge{Key: charge.Key})
+		}
+	}
+	return len(expired) > 0
 }
 
 // ReleaseIfMissing stops counting a document against quotas if it no longer exists. It finds the charge before it looks
@@ -77,8 +105,8 @@ func (d Documents) ReleaseIfMissing(ctx context.Context, id string) {
 	defer cancel()
 	var key int64
 	find := func(tx *state.Tx) { key = tx.Quotas.ChargeKey(d.chargeName(id)) }
-	mayLag := d.c.opts.Quotas.Has(quota.DocumentBytes) && d.c.WaitApplied(ctx) != nil
-	if mayLag || d.c.viewGlobals(find) != nil || key == 0 {
+	isBehind := d.c.opts.Quotas.Has(quota.DocumentBytes) && d.c.WaitApplied(ctx) != nil
+	if isBehind || d.c.viewGlobals(find) != nil || key == 0 {
 		return // deleting the document again releases it
 	}
 	if f, err := d.Open(ctx, id); err == nil {

@@ -101,8 +101,6 @@ func (h *webhook) publication(
 func (in *webhookHandler) translateAPIError(err error) error {
 	var f *client.APIError
 	switch {
-	case errors.Is(err, client.ErrBackpressure) && errors.As(err, &f):
-		return httpErrorf(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED", "%s", f.Problem.Detail)
 	case errors.Is(err, client.ErrBackpressure), errors.Is(err, client.ErrUnavailable):
 		return httpErrorf(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED", "the server is overloaded: retry the request")
 	case errors.As(err, &f) && f.Status < 500:

@@ -104,7 +104,7 @@ func handleDue(tx *Tx, d state.Due) {
 	case state.DueMessage:
 		expireMessage(tx, d.Key)
 	case state.DueDocumentCharge:
-		tx.State.Quotas.RemoveCharge(d.Key)
+		tx.State.Quotas.ExpireCharge(d.Key)
 	}
 }
 

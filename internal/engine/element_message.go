@@ -101,5 +101,5 @@ func (m *publication) Fields(c *codec.Codec) {
 func (m *publication) Handle(tx *Tx, _ int32) {
 	p := &PublishMessage{Name: m.Name, CorrelationKey: m.CorrelationKey, ID: m.ID, TimeToLive: m.TimeToLive,
 		Variables: m.Variables, Tenant: m.Tenant}
-	_, _ = p.Execute(tx, Call{})
+	_, _ = p.publish(tx, Call{}, false)
 }

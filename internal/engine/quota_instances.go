@@ -9,7 +9,7 @@ import (
 )
 
 // While any owner has a quota of active instances, each new root process instance counts against its tenant and its
-// creator until it ends. Only commands are refused: timers and thrown signals have no caller that could retry.
+// creator until it ends. Only commands are refused: timers and throw events have no caller that could retry.
 
 // QuotaOwner returns the owner for a caller's quotas. It is empty for anonymous callers and built-in components.
 func QuotaOwner(p identity.Principal) quota.Owner {
@@ -54,6 +54,15 @@ func uncountInstance(tx *Tx, p *state.Process) {
 // checkInstanceQuota rejects a command that would start an instance if the tenant or the creator has used up this
 // partition's share of its quota. Equal shares need no coordination between partitions.
 func checkInstanceQuota(tx *Tx, tenant string, creator quota.Owner) *Rejection {
+	return checkShares(tx, tenant, creator, 1)
+}
+
+// maxShares bounds the instances that messages and signals start while they also continue other instances. Up to this
+// multiple of the quota they are accepted, so that those instances can finish.
+const maxShares = 2
+
+// checkShares rejects a command if the tenant or the creator has used a number of shares on this partition.
+func checkShares(tx *Tx, tenant string, creator quota.Owner, shares int64) *Rejection {
 	if !tx.engine.countsInstances {
 		return nil
 	}
@@ -61,33 +70,41 @@ func checkInstanceQuota(tx *Tx, tenant string, creator quota.Owner) *Rejection {
 	partitions := int64(routing.LastCreating - routing.First + 1)
 	for _, owner := range instanceOwners(tenant, creator) {
 		limit := tx.engine.opts.Quotas.Limit(quota.ActiveInstances, owner)
-		if limit > 0 && tx.State.Quotas.Usage(quota.ActiveInstances, owner) > (limit-1)/partitions {
+		share := (limit-1)/partitions + 1
+		if limit > 0 && tx.State.Quotas.Usage(quota.ActiveInstances, owner)/shares >= share {
 			return RejectForQuota(&quota.Refusal{Kind: quota.ActiveInstances, Owner: owner, Limit: limit})
 		}
 	}
 	return nil
 }
 
-// checkMessageQuota applies checkInstanceQuota to a message that starts an instance and continues none.
+// checkMessageQuota applies the quota of active instances to a message that would start an instance.
 func checkMessageQuota(tx *Tx, m *state.Message) *Rejection {
 	r := checkInstanceQuota(tx, m.Tenant, m.Creator)
-	if r == nil || !canStart(tx, m) || len(tx.State.Subscriptions.IdlePerProcess(m)) > 0 {
+	switch {
+	case r == nil || !canStart(tx, m):
 		return nil
+	case len(tx.State.Subscriptions.IdlePerProcess(m)) > 0:
+		return checkShares(tx, m.Tenant, m.Creator, maxShares)
 	}
 	return r
 }
 
-// checkSignalQuota applies checkInstanceQuota to a signal that starts an instance and continues none. With several
-// partitions it accepts every signal, because an instance on another partition may be waiting for it.
+// checkSignalQuota applies the quota of active instances to a signal that would start an instance. With several
+// partitions, it assumes that an instance on another partition is waiting for the signal.
 func checkSignalQuota(tx *Tx, name, tenant string, creator quota.Owner) *Rejection {
 	r := checkInstanceQuota(tx, tenant, creator)
-	if r == nil || tx.Routing().Partitions > 1 {
+	if r == nil {
 		return nil
 	}
 	subs := tx.State.Subscriptions.Signals(tenant, name, state.SignalSub{}, MaxChunk)
+	isStart := func(s *state.SignalSub) bool { return s.Instance == 0 }
 	isWaiting := func(s *state.SignalSub) bool { return s.Instance != 0 }
-	if len(subs) == 0 || len(subs) == MaxChunk || slices.ContainsFunc(subs, isWaiting) {
+	switch {
+	case !slices.ContainsFunc(subs, isStart): // start events sort first
 		return nil
+	case tx.Routing().Partitions > 1 || slices.ContainsFunc(subs, isWaiting):
+		return checkShares(tx, tenant, creator, maxShares)
 	}
 	return r
 }

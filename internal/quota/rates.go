@@ -16,7 +16,8 @@ const (
 	General Class = "general"
 	Work    Class = "work"    // operations that finish running instances
 	Message Class = "message" // operations that can both start and continue instances
-	Login   Class = "login"   // the requests with which the console identifies its user
+	Webhook Class = "webhook" // the operations that the senders of webhooks cause
+	Profile Class = "profile" // the requests with which the console identifies its user
 )
 
 const (

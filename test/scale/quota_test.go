@@ -84,8 +84,9 @@ func (t *traffic) send(ctx context.Context, b *testing.B, n node, tenant string,
 	for range floodConnections {
 		senders.Go(func() {
 			for {
+				due := time.Now() // the latency includes any wait for a free connection
 				if rate > 0 {
-					due := began.Add(time.Duration(count.Add(1)) * time.Second / time.Duration(rate))
+					due = began.Add(time.Duration(count.Add(1)) * time.Second / time.Duration(rate))
 					select {
 					case <-time.After(time.Until(due)):
 					case <-ctx.Done():
@@ -94,9 +95,8 @@ func (t *traffic) send(ctx context.Context, b *testing.B, n node, tenant string,
 				if ctx.Err() != nil {
 					return
 				}
-				sent := time.Now()
 				status := n.postAs(tenant, "/v2/process-instances", "application/json", body)
-				latency := time.Since(sent)
+				latency := time.Since(due)
 				t.mu.Lock()
 				switch status {
 				case http.StatusOK:

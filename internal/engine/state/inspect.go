@@ -89,6 +89,7 @@ var tableNames = map[table]string{
 	tableQuotaUsage:           "quota-usage",
 	tableDocumentCharge:       "document-charge",
 	tableDocumentChargeByName: "document-charge-by-name",
+	tableExpiredCharge:        "expired-document-charge",
 	tableInstanceByDefinition: "instance-by-definition",
 	tableDecision:             "decision",
 	tableDecisionByVersion:    "decision-by-version",

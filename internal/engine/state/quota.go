@@ -45,6 +45,7 @@ type DocumentCharge struct {
 	Bytes     int64
 	ExpiresAt int64 // Unix milliseconds; 0 means never
 	Owners    []quota.Owner
+	InBucket  bool // object storage keeps an expired document until it is accessed
 }
 
 // Fields implements codec.Fields.
@@ -54,6 +55,7 @@ func (d *DocumentCharge) Fields(c *codec.Codec) {
 	c.Int64(&d.Bytes)
 	c.Int64(&d.ExpiresAt)
 	codec.Slice(c, &d.Owners, ownerField)
+	c.Bool(&d.InBucket)
 }
 
 func (qs *Quotas) namePrefix(name string) []byte {
@@ -81,10 +83,41 @@ func (qs *Quotas) ChargeKey(name string) (key int64) {
 	return key
 }
 
-// RemoveCharge reverses AddCharge. It does nothing if there is no such charge.
-func (qs *Quotas) RemoveCharge(key int64) {
+func (qs *Quotas) charge(key int64) *DocumentCharge {
 	d := new(DocumentCharge)
 	if !qs.tx.get(appendKey(qs.tx.prefix(tableDocumentCharge), key), d) {
+		return nil
+	}
+	return d
+}
+
+// ExpireCharge removes the charge of an expired document. One in a bucket stays until its object has been deleted, and
+// ExpiredCharges lists it.
+func (qs *Quotas) ExpireCharge(key int64) {
+	if d := qs.charge(key); d != nil && d.InBucket {
+		qs.tx.putIndex(appendKey(qs.tx.prefix(tableExpiredCharge), key))
+	} else {
+		qs.RemoveCharge(key)
+	}
+}
+
+// ExpiredCharges returns up to limit charges of expired documents in buckets.
+func (qs *Quotas) ExpiredCharges(limit int) (charges []*DocumentCharge) {
+	var keys []int64
+	qs.tx.scan(qs.tx.prefix(tableExpiredCharge), func(k, _ []byte) bool {
+		keys = append(keys, lastKey(k))
+		return len(keys) < limit
+	})
+	for _, key := range keys {
+		charges = append(charges, qs.charge(key))
+	}
+	return charges
+}
+
+// RemoveCharge reverses AddCharge. It does nothing if there is no such charge.
+func (qs *Quotas) RemoveCharge(key int64) {
+	d := qs.charge(key)
+	if d == nil {
 		return
 	}
 	qs.tx.delete(appendKey(qs.tx.prefix(tableDocumentCharge), key))
@@ -93,6 +126,7 @@ func (qs *Quotas) RemoveCharge(key int64) {
 	}
 	if d.ExpiresAt != 0 {
 		qs.tx.RemoveDue(Due{d.ExpiresAt, DueDocumentCharge, key})
+		qs.tx.delete(appendKey(qs.tx.prefix(tableExpiredCharge), key))
 	}
 	qs.AddUsage(quota.DocumentBytes, d.Owners, -d.Bytes)
 }

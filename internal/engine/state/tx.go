@@ -99,6 +99,7 @@ const (
 	tableQuotaUsage           table = 80
 	tableDocumentCharge       table = 81
 	tableDocumentChargeByName table = 82
+	tableExpiredCharge        table = 83
 	tableAgent                table = 90
 	tableAgentByElement       table = 91
 	tableAgentItemByID        table = 92

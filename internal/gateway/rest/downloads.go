@@ -26,8 +26,9 @@ import (
 const (
 	maxDownloads         = 4 // per node
 	downloadWriteTimeout = time.Minute
-	downloadPageAttempts = 5 // a long export should survive a failover
-	csvContentType       = "text/csv; charset=utf-8"
+	// A page is tried once a second. A long export should survive a failover, and wait longer for its share of a quota.
+	downloadPageAttempts, refusedPageAttempts = 5, 120
+	csvContentType                            = "text/csv; charset=utf-8"
 )
 
 // download is a file that is produced while it is sent.
@@ -217,10 +218,14 @@ func (c callerAPI) call(ctx context.Context, method, path string, body any) (jso
 		if err != nil || response.Code == http.StatusOK {
 			return response.Body.Bytes(), err
 		}
+		var failure struct{ Title, Detail string }
+		_ = json.Unmarshal(response.Body.Bytes(), &failure) // without a problem body, only the status is reported
+		attempts := downloadPageAttempts
+		if failure.Title == TitleResourceExhausted {
+			attempts = refusedPageAttempts
+		}
 		isTransient := response.Code >= http.StatusServiceUnavailable
-		if !isTransient || attempt == downloadPageAttempts || !service.Sleep(ctx, time.Second) {
-			var failure struct{ Title, Detail string }
-			_ = json.Unmarshal(response.Body.Bytes(), &failure) // without a problem body, only the status is reported
+		if !isTransient || attempt >= attempts || !service.Sleep(ctx, time.Second) {
 			return nil, &Problem{Status: max(response.Code, http.StatusBadRequest), Title: failure.Title, Detail: failure.Detail}
 		}
 	}

@@ -16,10 +16,10 @@ import (
 
 // requestKind describes how the requests of an operation or console route count against request rates.
 type requestKind struct {
-	class            quota.Class
-	namesTenant      bool // its handler calls checkTenant with the tenant in the body
-	obeysHeader      bool // tenantHeader restricts its result
-	isAdministration bool // administrators have no limit
+	class             quota.Class
+	hasTenantInBody   bool // its handler calls checkTenant with the tenant in the body
+	hasTenantInHeader bool // tenantHeader restricts its result or selects the tenant of its documents
+	isAdministration  bool // administrators have no limit
 }
 
 // workOperations are the operations that running instances need in order to finish.
@@ -32,17 +32,17 @@ var workOperations = []string{
 var administrationTags = []string{"Audit Log", "Backup", "Clock", "Cluster", "Exporting", "Recovery", "System"}
 
 func kindOfOperation(op *contract.Operation) requestKind {
-	k := requestKind{class: quota.General, obeysHeader: op.EventuallyConsistent && !directoryTags[op.Tag]}
+	k := requestKind{class: quota.General, hasTenantInHeader: op.EventuallyConsistent && !directoryTags[op.Tag]}
 	switch {
 	case op.ID == "getAuthentication":
-		k.class = quota.Login
+		k.class = quota.Profile
 	case op.Tag == "Message" || op.Tag == "Signal":
-		k.class, k.namesTenant = quota.Message, true
+		k.class, k.hasTenantInBody = quota.Message, true
 	case op.Tag == "User task" || op.Tag == "Document" || slices.Contains(workOperations, op.ID):
-		k.class = quota.Work
+		k.class, k.hasTenantInHeader = quota.Work, k.hasTenantInHeader || op.Tag == "Document"
 	case slices.Contains([]string{"createProcessInstance", "evaluateConditionals", "evaluateDecision",
 		"createDeployment"}, op.ID):
-		k.namesTenant = true
+		k.hasTenantInBody = true
 	}
 	k.isAdministration = directoryTags[op.Tag] && op.Tag != "Secret" || slices.Contains(administrationTags, op.Tag)
 	return k
@@ -52,7 +52,7 @@ func kindOfOperation(op *contract.Operation) requestKind {
 func kindOfConsoleRoute(path string) requestKind {
 	switch route, _, _ := strings.Cut(path, "/"); route {
 	case "permissions":
-		return requestKind{class: quota.Login, isAdministration: true}
+		return requestKind{class: quota.Profile, isAdministration: true}
 	case "identity", "nodes", "exporters":
 		return requestKind{class: quota.General, isAdministration: true}
 	case "tasks":
@@ -117,29 +117,34 @@ func (l *RateLimiter) serve(
 		next.ServeHTTP(w, r)
 		return
 	}
+	if principal.Role == ConnectorRole { // anonymous senders must not use up the rate of the tenant's own callers
+		kind.class = quota.Webhook
+	}
 	access := l.api.cluster.Access(principal)
-	caller, tenants, hasChoice := engine.QuotaOwner(principal), []string{engine.DefaultTenant}, l.api.options.Tenants
+	caller, tenants := engine.QuotaOwner(principal), []string{engine.DefaultTenant}
+	hasSeveralTenants := l.api.options.Tenants
 	if access != nil && l.api.options.Tenants {
 		_, tenants = access.Tenants()
-		if hasChoice = len(tenants) > 1; len(tenants) == 0 {
+		if hasSeveralTenants = len(tenants) > 1; len(tenants) == 0 {
 			tenants = []string{""}
 		}
 	}
-	// narrow ignores a tenant that the caller does not belong to, so that nobody can use up another tenant's quota.
-	narrow := func(own []string, id string) []string {
-		if access != nil && id != "" && access.HasTenant(id) || access == nil && kind.namesTenant {
+	// selectTenant ignores a tenant that the caller does not belong to, whose quota it could otherwise use up.
+	selectTenant := func(own []string, id string) []string {
+		isMember := access != nil && id != "" && access.HasTenant(id)
+		if isUnchecked := access == nil && kind.hasTenantInBody; isMember || isUnchecked {
 			return []string{id}
 		}
 		return own
 	}
 	switch own := tenants; {
-	case hasChoice && kind.namesTenant: // the tenant is known only when the body has been read
+	case hasSeveralTenants && kind.hasTenantInBody: // the tenant is known only when the body has been read
 		tenants = nil
 		r = r.WithContext(context.WithValue(r.Context(), namedTenantKey{}, func(id string) *Problem {
-			return l.take(kind.class, "", narrow(own, id))
+			return l.take(kind.class, "", selectTenant(own, id))
 		}))
-	case hasChoice && kind.obeysHeader:
-		tenants = narrow(own, r.Header.Get(tenantHeader))
+	case hasSeveralTenants && kind.hasTenantInHeader:
+		tenants = selectTenant(own, r.Header.Get(tenantHeader))
 	}
 	if problem := l.take(kind.class, caller, tenants); problem != nil {
 		setSecurityHeaders(w.Header())
@@ -153,7 +158,7 @@ func (l *RateLimiter) serve(
 func (l *RateLimiter) isExempt(principal identity.Principal, kind requestKind) bool {
 	switch {
 	case principal.Role != "": // of the built-in components' requests, only those of webhooks have an outside sender
-		return principal.Role != ConnectorRole || !kind.namesTenant
+		return principal.Role != ConnectorRole || !kind.hasTenantInBody
 	case principal.ID == "" && l.api.options.Protected: // a public operation, which must not use up a tenant's quota
 		return true
 	}
