@@ -22,7 +22,7 @@ var (
 	quotaRate   = flag.Int("quota.rate", 200, "request rate of the limited tenant")
 	floodRate   = flag.Int("quota.flood", 4000, "requests per second that a flood attempts; 0 means as many as possible")
 	quotaRounds = flag.Int("quota.rounds", 5, "repetitions of all phases")
-	quotaPhase  = flag.Duration("quota.phase", 5*time.Second, "duration of a phase")
+	quotaPhase  = flag.Duration("quota.phase", 6*time.Second, "duration of a phase")
 )
 
 const (
@@ -71,9 +71,10 @@ func (n node) postAs(tenant, path, contentType, body string) int {
 
 // traffic is the outcome of one tenant's requests in a phase.
 type traffic struct {
-	mu        sync.Mutex
-	latencies []time.Duration // of the accepted requests
-	refused   int
+	mu sync.Mutex
+	// The latencies of the accepted requests. In the first second of a phase, a flood uses the burst that its quota allows.
+	firstSecond, latencies []time.Duration
+	refused                int
 }
 
 // send creates instances at a fixed rate until ctx is done, and ignores Retry-After. A rate of 0 does not pause.
@@ -98,10 +99,12 @@ func (t *traffic) send(ctx context.Context, b *testing.B, n node, tenant string,
 				status := n.postAs(tenant, "/v2/process-instances", "application/json", body)
 				latency := time.Since(due)
 				t.mu.Lock()
-				switch status {
-				case http.StatusOK:
+				switch {
+				case status == http.StatusOK && due.Sub(began) < time.Second:
+					t.firstSecond = append(t.firstSecond, latency)
+				case status == http.StatusOK:
 					t.latencies = append(t.latencies, latency)
-				case http.StatusServiceUnavailable:
+				case status == http.StatusServiceUnavailable:
 					t.refused++
 				default:
 					b.Errorf("the tenant %s got the status %d", tenant, status)
@@ -114,12 +117,12 @@ func (t *traffic) send(ctx context.Context, b *testing.B, n node, tenant string,
 }
 
 // percentile returns a latency in milliseconds.
-func (t *traffic) percentile(p int) float64 {
-	if len(t.latencies) == 0 {
+func percentile(latencies []time.Duration, p int) float64 {
+	if len(latencies) == 0 {
 		return 0
 	}
-	slices.Sort(t.latencies)
-	return t.latencies[(len(t.latencies)-1)*p/100].Seconds() * 1000
+	slices.Sort(latencies)
+	return latencies[(len(latencies)-1)*p/100].Seconds() * 1000
 }
 
 // BenchmarkQuotaIsolation measures the latency of a quiet tenant while another tenant creates instances too. The phases
@@ -162,10 +165,11 @@ func BenchmarkQuotaIsolation(b *testing.B) {
 	seconds := float64(*quotaRounds) * quotaPhase.Seconds()
 	for i := range phases {
 		p := &phases[i]
-		b.ReportMetric(p.quiet.percentile(99), p.name+"-p99-ms")
-		b.Logf("%-20s quiet tenant: p50 %.1f ms, p99 %.1f ms (%.1f times alone), %d refused; "+
-			"other tenant: %.0f accepted and %.0f refused per second",
-			p.name, p.quiet.percentile(50), p.quiet.percentile(99), p.quiet.percentile(99)/phases[0].quiet.percentile(99),
-			p.quiet.refused, float64(len(p.other.latencies))/seconds, float64(p.other.refused)/seconds)
+		p99, accepted := percentile(p.quiet.latencies, 99), len(p.other.firstSecond)+len(p.other.latencies)
+		b.ReportMetric(p99, p.name+"-p99-ms")
+		b.Logf("%-20s quiet tenant: p50 %.1f ms, p99 %.1f ms (%.1f times alone), p99 in the first second %.1f ms, "+
+			"%d refused; other tenant: %.0f accepted and %.0f refused per second",
+			p.name, percentile(p.quiet.latencies, 50), p99, p99/percentile(phases[0].quiet.latencies, 99),
+			percentile(p.quiet.firstSecond, 99), p.quiet.refused, float64(accepted)/seconds, float64(p.other.refused)/seconds)
 	}
 }
