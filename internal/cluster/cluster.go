@@ -144,6 +144,9 @@ func Open(o Options) (*Cluster, error) {
 	if !o.skipSweeps {
 		c.background.Every(sweepInterval, c.jobs.sweep)
 	}
+	if c.opts.Quotas.Has(quota.DocumentBytes) {
+		c.background.Every(expirySweepInterval, func() { sweepExpiredDocuments(c) })
+	}
 	c.background.Go(func() { probeBuckets(c.background.Context(), c.buckets, c.opts.Logger) })
 	return c, nil
 }

@@ -52,13 +52,15 @@ func (d Documents) chargeName(id string) string {
 func (d Documents) Reserve(
 	ctx context.Context, owners []quota.Owner, bytes int64,
 ) (finish func(stored []StoredDocument), err error) {
-	// A client that disconnects must not leave a reservation behind.
-	reserveCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), chargeTimeout)
-	defer cancel()
-	reserve := &engine.ReserveDocumentBytes{Owners: owners, Bytes: bytes}
-	key, err := d.c.Execute(reserveCtx, identity.Principal{}, reserve)
-	if engine.QuotaRefusalOf(err) != nil && deleteExpiredDocuments(reserveCtx, d.c) {
-		key, err = d.c.Execute(reserveCtx, identity.Principal{}, reserve)
+	reserve := func() (any, error) {
+		// A client that disconnects must not leave a reservation behind.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), chargeTimeout)
+		defer cancel()
+		return d.c.Execute(ctx, identity.Principal{}, &engine.ReserveDocumentBytes{Owners: owners, Bytes: bytes})
+	}
+	key, err := reserve()
+	if engine.QuotaRefusalOf(err) != nil && deleteExpiredDocuments(ctx, d.c, 100) {
+		key, err = reserve()
 	}
 	if err != nil {
 		return nil, err
@@ -76,13 +78,23 @@ func (d Documents) Reserve(
 	}, nil
 }
 
-// deleteExpiredDocuments deletes some expired documents from their buckets, which frees their bytes. It reports whether
-// it has found any. It stops after half of chargeTimeout; the next refused upload continues.
-func deleteExpiredDocuments(ctx context.Context, c *Cluster) bool {
-	ctx, cancel := context.WithTimeout(ctx, chargeTimeout/2)
+// expirySweepInterval is how often the leader of partition 1 deletes the expired documents that count against a quota.
+const expirySweepInterval = 10 * time.Second
+
+func sweepExpiredDocuments(c *Cluster) {
+	if c.localPartition(1) != nil {
+		deleteExpiredDocuments(c.background.Context(), c, 10_000)
+	}
+}
+
+// deleteExpiredDocuments deletes up to limit expired documents from their buckets, which frees their bytes, and reports
+// whether it has found any. It starts no deletion after chargeTimeout.
+func deleteExpiredDocuments(ctx context.Context, c *Cluster, limit int) bool {
+	ctx, cancel := context.WithTimeout(ctx, chargeTimeout)
 	defer cancel()
 	var expired []*state.DocumentCharge
-	if c.WaitApplied(ctx) != nil || c.viewGlobals(func(tx *state.Tx) { expired = tx.Quotas.ExpiredCharges(100) }) != nil {
+	find := func(tx *state.Tx) { expired = tx.Quotas.ExpiredCharges(limit) }
+	if c.WaitApplied(ctx) != nil || c.viewGlobals(find) != nil {
 		return false
 	}
 	for _, charge := range expired {

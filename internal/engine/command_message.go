@@ -29,7 +29,7 @@ func (c *PublishMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
 }
 
 // publish publishes the message. Only a caller that can retry may be refused because of a quota.
-func (c *PublishMessage) publish(tx *Tx, call Call, canRetry bool) (any, *Rejection) {
+func (c *PublishMessage) publish(tx *Tx, call Call, enforcesQuota bool) (any, *Rejection) {
 	tenant := TenantOrDefault(c.Tenant)
 	if c.ID != "" && tx.State.Messages.HasID(tenant, c.Name, c.CorrelationKey, c.ID) {
 		return nil, Reject(AlreadyExists, "A message with id '%s', name '%s' and correlation key '%s' is still buffered. "+
@@ -38,7 +38,7 @@ func (c *PublishMessage) publish(tx *Tx, call Call, canRetry bool) (any, *Reject
 	m := &state.Message{Name: c.Name, CorrelationKey: c.CorrelationKey, ID: c.ID, Tenant: tenant,
 		Variables: c.Variables, PublishedAt: tx.now, ExpiresAt: tx.now + c.TimeToLive, BusinessID: c.BusinessID,
 		Creator: creatorOf(tx, call)}
-	if r := checkMessageQuota(tx, m); r != nil && canRetry {
+	if r := checkMessageQuota(tx, m); r != nil && enforcesQuota {
 		return nil, r
 	}
 	m.Key = tx.NewKey()

@@ -57,10 +57,6 @@ func checkInstanceQuota(tx *Tx, tenant string, creator quota.Owner) *Rejection {
 	return checkShares(tx, tenant, creator, 1)
 }
 
-// maxShares bounds the instances that messages and signals start while they also continue other instances. Up to this
-// multiple of the quota they are accepted, so that those instances can finish.
-const maxShares = 2
-
 // checkShares rejects a command if the tenant or the creator has used a number of shares on this partition.
 func checkShares(tx *Tx, tenant string, creator quota.Owner, shares int64) *Rejection {
 	if !tx.engine.countsInstances {
@@ -78,20 +74,17 @@ func checkShares(tx *Tx, tenant string, creator quota.Owner, shares int64) *Reje
 	return nil
 }
 
-// checkMessageQuota applies the quota of active instances to a message that would start an instance.
+// checkMessageQuota applies the quota of active instances to a message that starts an instance and continues none.
 func checkMessageQuota(tx *Tx, m *state.Message) *Rejection {
 	r := checkInstanceQuota(tx, m.Tenant, m.Creator)
-	switch {
-	case r == nil || !canStart(tx, m):
+	if r == nil || !canStart(tx, m) || len(tx.State.Subscriptions.IdlePerProcess(m)) > 0 {
 		return nil
-	case len(tx.State.Subscriptions.IdlePerProcess(m)) > 0:
-		return checkShares(tx, m.Tenant, m.Creator, maxShares)
 	}
 	return r
 }
 
-// checkSignalQuota applies the quota of active instances to a signal that would start an instance. With several
-// partitions, it assumes that an instance on another partition is waiting for the signal.
+// checkSignalQuota applies the quota of active instances to a signal that starts an instance and continues none on this
+// partition. An instance on another partition may be waiting for it, so it may then use twice the share.
 func checkSignalQuota(tx *Tx, name, tenant string, creator quota.Owner) *Rejection {
 	r := checkInstanceQuota(tx, tenant, creator)
 	if r == nil {
@@ -101,10 +94,10 @@ func checkSignalQuota(tx *Tx, name, tenant string, creator quota.Owner) *Rejecti
 	isStart := func(s *state.SignalSub) bool { return s.Instance == 0 }
 	isWaiting := func(s *state.SignalSub) bool { return s.Instance != 0 }
 	switch {
-	case !slices.ContainsFunc(subs, isStart): // start events sort first
+	case !slices.ContainsFunc(subs, isStart) || slices.ContainsFunc(subs, isWaiting):
 		return nil
-	case tx.Routing().Partitions > 1 || slices.ContainsFunc(subs, isWaiting):
-		return checkShares(tx, tenant, creator, maxShares)
+	case tx.Routing().Partitions > 1:
+		return checkShares(tx, tenant, creator, 2)
 	}
 	return r
 }

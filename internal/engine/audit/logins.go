@@ -62,6 +62,16 @@ type failureClass struct {
 type LoginLimiter struct {
 	byClass     map[failureClass]*window[string]
 	lockedUsers window[string] // bounded by the number of users
+	logins      window[string] // likewise
+}
+
+// MaxLoginsPerUser limits the successful logins of a user per minute, each of which is audited.
+const MaxLoginsPerUser = 120
+
+// AllowLogin counts a login at the time now, in Unix milliseconds, and reports whether it is within MaxLoginsPerUser.
+func (l *LoginLimiter) AllowLogin(username string, now int64) bool {
+	isAllowed, _ := l.logins.allow(username, now, MaxLoginsPerUser, math.MaxInt)
+	return isAllowed
 }
 
 // Allow is like DenialLimiter.Allow for a failure that an address has caused. It always allows the first lockout of

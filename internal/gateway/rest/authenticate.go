@@ -63,6 +63,8 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 		if problem != nil {
 			if problem.Status == http.StatusForbidden {
 				a.auditDenial(op, r, principal)
+			} else if directory.IsDisabled(principal.Ref) {
+				a.logins.recordDisabledUser(r, principal.ID)
 			}
 			WriteProblem(w, r, problem)
 			return

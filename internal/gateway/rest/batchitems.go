@@ -212,7 +212,8 @@ func (bh batchHandlers) addNextPage(ctx context.Context, s *itemSearch) error {
 	if err != nil {
 		return err
 	}
-	if bh.api.cluster.Directory().Profile(s.Who).IsBlocked() { // the page is empty, but it is not the last
+	if bh.api.cluster.Directory().Profile(s.Who).IsBlocked() {
+		// Without permissions the search returns an empty page, which would look like the last.
 		return errors.New("the creator of the batch operation was disabled, or its API token was revoked")
 	}
 	cmd, next := &batchop.AddItems{Batch: s.batch, Page: s.Page, Items: items}, *s

@@ -46,7 +46,9 @@ func TestOwnPasswordNeedsNoPermissionAndEndsOtherSessions(t *testing.T) {
 		[]string{"another session", "GET", "/v2/authentication/me", "", "401 the session has ended"},
 		loginStep("bo", "secret", "401"), loginStep("bo", "next", "204"),
 	)
-	sessions.api.logins.writes.Wait()
+	if _, err := sessions.api.cluster.WaitIdle(t.Context()); err != nil { // failures are written in the background
+		t.Fatal(err)
+	}
 	s.as("ada").runScript(`
 		GET /users/bo -> 200 "name":"Bo"
 		POST /audit-logs/search {"filter":{"actorId":"bo","entityKey":"bo","result":"FAIL"}} -> 200 "totalItems":1

@@ -2,6 +2,7 @@ package rest
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"sync"
 	"time"
@@ -16,13 +17,24 @@ type loginAuditor struct {
 	api     *API
 	mu      sync.Mutex
 	limiter audit.LoginLimiter
-	writes  sync.WaitGroup // failures that are being written
 }
 
-// recordSuccess audits a login or logout, and waits until the entry is durable. It has no rate limit.
-func (l *loginAuditor) recordSuccess(r *http.Request, event audit.LoginEvent, username string) *Problem {
+// checkLoginRate refuses a login if the user has logged in too often, which would flood the audit log.
+func (l *loginAuditor) checkLoginRate(username string, now time.Time) *Problem {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.limiter.AllowLogin(username, now.UnixMilli()) {
+		return nil
+	}
+	return resourceExhausted(fmt.Sprintf(
+		"a user can log in %d times per minute: reuse the session, or give a program an API token", audit.MaxLoginsPerUser))
+}
+
+// recordLoginOrLogout audits a login or logout, and waits until the entry is durable.
+func (l *loginAuditor) recordLoginOrLogout(r *http.Request, event audit.LoginEvent, username string) *Problem {
 	actor := identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: username}}
-	return l.write(detach(r), actor, &audit.RecordLogin{Event: event, Username: username, Address: clientAddress(r)})
+	return l.write(withoutCancel(r), actor,
+		&audit.RecordLogin{Event: event, Username: username, Address: clientAddress(r)})
 }
 
 // recordFailure audits a failed login or a lockout of the request's address, within the rate limits. It writes in the
@@ -33,16 +45,22 @@ func (l *loginAuditor) recordFailure(r *http.Request, actor identity.Principal, 
 	}
 	address := fairshare.AddressKey(r.RemoteAddr, nil).String()
 	l.mu.Lock()
-	keep, missed := l.limiter.Allow(&failure, address, time.Now().UnixMilli())
+	keep, missed := l.limiter.Allow(&failure, address, l.api.passwords.now().UnixMilli())
 	l.mu.Unlock()
 	if missed > 0 {
 		l.api.options.Logger.Warn("Some failed logins were not audited because of the rate limit.",
 			"event", failure.Event, "missing", missed)
 	}
 	if keep {
-		failure.Address, r = clientAddress(r), detach(r)
-		l.writes.Go(func() { _ = l.write(r, actor, &failure) })
+		failure.Address, r = clientAddress(r), withoutCancel(r)
+		l.api.cluster.RunInBackground(func(context.Context) { _ = l.write(r, actor, &failure) })
 	}
+}
+
+// recordDisabledUser audits that a disabled user has presented valid credentials.
+func (l *loginAuditor) recordDisabledUser(r *http.Request, username string) {
+	l.recordFailure(r, identity.Principal{},
+		audit.RecordLogin{Event: audit.FailedLogin, Username: username, Reason: "disabled user"})
 }
 
 // rejectProviderLogin audits a failed OIDC login and responds with p. The entry omits p's detail, which can quote the
@@ -63,7 +81,9 @@ func (l *loginAuditor) write(r *http.Request, actor identity.Principal, cmd *aud
 	return problem
 }
 
-// detach returns a copy of r that the client cannot cancel, so that disconnecting does not prevent an audit entry.
-func detach(r *http.Request) *http.Request { return r.WithContext(context.WithoutCancel(r.Context())) }
+// withoutCancel returns a copy of r that the client cannot cancel, so that disconnecting prevents no audit entry.
+func withoutCancel(r *http.Request) *http.Request {
+	return r.WithContext(context.WithoutCancel(r.Context()))
+}
 
 func clientAddress(r *http.Request) string { return parseAddress(r.RemoteAddr).String() }

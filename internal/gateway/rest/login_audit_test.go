@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/oauth2-proxy/mockoidc"
 
@@ -21,7 +22,9 @@ import (
 // expectLoginEntries compares the entries about logins, in any order, with "ACTOR|ENTITY|RESULT|DESCRIPTION" lines.
 func expectLoginEntries(t *testing.T, api *API, want ...string) {
 	t.Helper()
-	api.logins.writes.Wait()
+	if _, err := api.cluster.WaitIdle(t.Context()); err != nil { // failures are written in the background
+		t.Fatal(err)
+	}
 	everything := search.FromRequest(&contract.AuditLogSearchQueryRequest{}) // a page has 100 entries
 	_, entries, err := runSearch(t.Context(), api, everything, api.unrestricted.Audits, toAudit)
 	if err != nil {
@@ -82,7 +85,9 @@ func TestLoginOfADisabledUserIsAudited(t *testing.T) {
 	}
 	b, sessions := s.browse(APIOptions{Protected: true})
 	b.runSteps(loginStep("bo", "secret", "403"))
-	expectLoginEntries(t, sessions.api, "|bo|FAIL|failed login from 127.0.0.1: disabled user")
+	b.runSteps(basicAuthStep("bo", "secret", "401"))
+	const entry = "|bo|FAIL|failed login from 127.0.0.1: disabled user"
+	expectLoginEntries(t, sessions.api, entry, entry)
 }
 
 func TestWrongPasswordsAreNotAuditedWithoutAuthentication(t *testing.T) {
@@ -94,6 +99,8 @@ func TestWrongPasswordsAreNotAuditedWithoutAuthentication(t *testing.T) {
 func TestFloodOfFailedLoginsHidesNoLockoutOrLogin(t *testing.T) {
 	b, sessions := openProtected(t).browse(APIOptions{Protected: true})
 	sessions.api.passwords.compare = func(_ []byte, password string) bool { return password == "secret" }
+	start := time.Now()
+	sessions.api.passwords.now = func() time.Time { return start }
 	r := httptest.NewRequest("GET", "/", nil)
 	r.RemoteAddr = "[2001:db8::7]:99"
 	guess := func(username string, passwords int) {

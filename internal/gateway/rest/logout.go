@@ -25,7 +25,7 @@ func (s *Sessions) logout(w http.ResponseWriter, r *http.Request) {
 			s.reject(w, r, p)
 			return
 		}
-		_ = s.api.logins.recordSuccess(r, audit.Logout, found.Username) // the session has ended in any case
+		_ = s.api.logins.recordLoginOrLogout(r, audit.Logout, found.Username) // the session has ended in any case
 	}
 	http.SetCookie(w, newCookie(r, sessionCookie, "", -1))
 	if provider := s.api.options.Provider; provider != nil {

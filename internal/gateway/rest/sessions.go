@@ -211,25 +211,27 @@ func readCredentials(w http.ResponseWriter, r *http.Request) (username, password
 }
 
 // startSession stores a session and sets its cookie. The token is always new, which prevents session fixation.
-func (s *Sessions) startSession(w http.ResponseWriter, r *http.Request, principal identity.Session) *Problem {
+func (s *Sessions) startSession(w http.ResponseWriter, r *http.Request, session identity.Session) *Problem {
 	token, now := rand.Text()+rand.Text(), s.now()
-	if principal.IDToken != nil {
-		principal.IDToken = sessionCipher(token).Seal(nil, nil, principal.IDToken, nil)
+	if p := s.api.logins.checkLoginRate(session.Username, now); p != nil {
+		return p
 	}
-	principal.ID, principal.CreatedAt = sessionID(token), now.UnixMilli()
-	principal.Address = clientAddress(r)
-	principal.UserAgent = strings.ToValidUTF8(r.UserAgent()[:min(len(r.UserAgent()), maxUserAgent)], "")
+	if session.IDToken != nil {
+		session.IDToken = sessionCipher(token).Seal(nil, nil, session.IDToken, nil)
+	}
+	session.ID, session.CreatedAt = sessionID(token), now.UnixMilli()
+	session.Address = clientAddress(r)
+	session.UserAgent = strings.ToValidUTF8(r.UserAgent()[:min(len(r.UserAgent()), maxUserAgent)], "")
 	if err := s.api.executeAs(r, identity.Principal{}, &globaltables.OpenSession{
-		Session:      principal,
+		Session:      session,
 		ExpireBefore: now.Add(-maxSessionAge).UnixMilli(),
 	}); err != nil {
 		if err.Status == http.StatusForbidden {
-			s.api.logins.recordFailure(r, identity.Principal{},
-				audit.RecordLogin{Event: audit.FailedLogin, Username: principal.Username, Reason: "disabled user"})
+			s.api.logins.recordDisabledUser(r, session.Username)
 		}
 		return err
 	}
-	if p := s.api.logins.recordSuccess(r, audit.Login, principal.Username); p != nil {
+	if p := s.api.logins.recordLoginOrLogout(r, audit.Login, session.Username); p != nil {
 		return p
 	}
 	http.SetCookie(w, newCookie(r, sessionCookie, token, 0))

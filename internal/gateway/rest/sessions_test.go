@@ -161,8 +161,13 @@ func TestSessionCountIsLimited(t *testing.T) {
 			t.Error(p)
 		}
 	}
-	for range 200 {
+	start := time.Now()
+	sessions.now = func() time.Time { return start }
+	for range 120 {
 		enter("ada")
+	}
+	if p := sessions.startSession(httptest.NewRecorder(), r, identity.Session{Username: "ada"}); p == nil {
+		t.Error("a user can log in more than 120 times in a minute")
 	}
 	if n := open(); n != 100 {
 		t.Errorf("one user has %d sessions, want 100", n)
