@@ -219,7 +219,8 @@ func TestQuotaOfTenantRequestRate(t *testing.T) {
 
 	// The tenant can finish its work, log in and be administered.
 	s.completeJob("child")
-	s.expectRefusal("ada", "POST /v2/jobs/1/completion", "{}", "2 work requests")
+	s.expect("ada", "POST /v2/jobs/1/failure", "{}", 404)
+	s.expectRefusal("ada", "POST /v2/jobs/1/failure", "{}", "2 work requests")
 	s.expect("ada", "POST /v2/messages/publication", `{"name":"other","tenantId":"red"}`, 200)
 	s.expect("ada", "POST /console/login", `{"username":"ada","password":"secret"}`, 204)
 	s.expect("ada", "GET /v2/authentication/me", "", 200)
@@ -242,6 +243,42 @@ func TestQuotaOfTenantRequestRate(t *testing.T) {
 	if !strings.Contains(found, `"totalItems":1,`) {
 		t.Errorf("a refused request has created an instance: %s", found)
 	}
+}
+
+func TestQuotaNeverRefusesTheCompletionOfActivatedJobs(t *testing.T) {
+	s := openQuotaServer(t, tutti.Options{Quotas: tutti.Quotas{Tenant: tutti.QuotaLimits{RequestRate: 1}}})
+	for range 5 {
+		s.seconds.Add(1)
+		s.expect("ada", postInstance, creation("child", "red"), 200)
+	}
+	jobs := s.expect("ada", "POST /v2/jobs/activation",
+		`{"type":"child","timeout":60000,"maxJobsToActivate":5,"tenantIds":["red"]}`, 200)
+	keys := regexp.MustCompile(`"jobKey":"(\d+)"`).FindAllStringSubmatch(jobs, -1)
+	if len(keys) != 5 {
+		t.Fatalf("want 5 jobs, got %s", jobs)
+	}
+	for _, key := range keys {
+		s.expect("ada", "POST /v2/jobs/"+key[1]+"/completion", "{}", 204)
+	}
+	again := "POST /v2/jobs/" + keys[0][1] + "/completion"
+	s.expect("ada", again, "{}", 404)
+	s.expectRefusal("ada", again, "{}", "1 failed completion requests per second")
+}
+
+func TestQuotaOfWorkIsNotUsedByOthers(t *testing.T) {
+	s := openQuotaServer(t, tutti.Options{Quotas: tutti.Quotas{
+		Tenants: map[string]tutti.QuotaLimits{"red": {RequestRate: 1}},
+	}})
+	poll := func(tenant string) string {
+		return `{"type":"none","timeout":1,"maxJobsToActivate":1,"requestTimeout":-1,"tenantIds":["` + tenant + `"]}`
+	}
+	s.expect("root", "PUT /v2/tenants/red/users/eve", "", 204)
+	for range 3 {
+		s.expect("eve", "POST /v2/user-tasks/search", "{}", 200) // she has no permission
+		s.expect("max", "POST /v2/jobs/activation", poll("blue"), 200)
+	}
+	s.expect("max", "POST /v2/jobs/activation", poll("red"), 200)
+	s.expectRefusal("ada", "POST /v2/jobs/activation", poll("red"), "1 work requests")
 }
 
 func TestQuotaOfCallerRequestRate(t *testing.T) {

@@ -13,11 +13,12 @@ type Class string
 
 // The classes of operations.
 const (
-	General Class = "general"
-	Work    Class = "work"    // operations that finish running instances
-	Message Class = "message" // operations that can both start and continue instances
-	Webhook Class = "webhook" // the operations that the senders of webhooks cause
-	Profile Class = "profile" // the requests with which the console identifies its user
+	General    Class = "general"
+	Work       Class = "work"              // operations that finish running instances
+	Completion Class = "failed completion" // completions of jobs and tasks, which count only if they are rejected
+	Message    Class = "message"           // operations that can both start and continue instances
+	Webhook    Class = "webhook"           // the operations that the senders of webhooks cause
+	Profile    Class = "profile"           // the requests with which the console identifies its user
 )
 
 const (
@@ -53,6 +54,25 @@ func NewRates(c *Config) *Rates {
 func (r *Rates) Take(now time.Time, class Class, caller Owner, tenants []string) *Refusal {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	buckets, refusal := r.selectBuckets(now, class, caller, tenants)
+	for _, b := range buckets {
+		if b != nil && refusal == nil {
+			b.AllowN(now, 1)
+		}
+	}
+	return refusal
+}
+
+// Check is like Take, but counts nothing.
+func (r *Rates) Check(now time.Time, class Class, caller Owner, tenants []string) *Refusal {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	_, refusal := r.selectBuckets(now, class, caller, tenants)
+	return refusal
+}
+
+// selectBuckets returns the buckets of the caller and the tenant, which may be nil, and a refusal if one is empty.
+func (r *Rates) selectBuckets(now time.Time, class Class, caller Owner, tenants []string) ([2]*rate.Limiter, *Refusal) {
 	owners, buckets := [2]Owner{caller}, [2]*rate.Limiter{r.bucket(now, bucketKey{caller, class})}
 	for _, id := range tenants {
 		b := r.bucket(now, bucketKey{Tenant(id), class})
@@ -62,15 +82,10 @@ func (r *Rates) Take(now time.Time, class Class, caller Owner, tenants []string)
 	}
 	for i, b := range buckets {
 		if b != nil && b.TokensAt(now) < 1 {
-			return &Refusal{Kind: RequestRate, Owner: owners[i], Limit: int64(b.Burst()), Class: class}
+			return buckets, &Refusal{Kind: RequestRate, Owner: owners[i], Limit: int64(b.Burst()), Class: class}
 		}
 	}
-	for _, b := range buckets {
-		if b != nil {
-			b.AllowN(now, 1)
-		}
-	}
-	return nil
+	return buckets, nil
 }
 
 // bucket returns the token bucket for a key, or nil if its owner has no limit.

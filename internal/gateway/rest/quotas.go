@@ -16,6 +16,7 @@ import (
 
 // requestKind describes how the requests of an operation or console route count against request rates.
 type requestKind struct {
+	operation         string // whose permission the request needs; empty for most console routes
 	class             quota.Class
 	hasTenantInBody   bool // its handler calls checkTenant with the tenant in the body
 	hasTenantInHeader bool // tenantHeader restricts its result or selects the tenant of its documents
@@ -24,22 +25,31 @@ type requestKind struct {
 
 // workOperations are the operations that running instances need in order to finish.
 var workOperations = []string{
-	"activateJobs", "completeJob", "failJob", "throwJobError", "updateJob", "createAgentInstance", "updateAgentInstance",
+	"activateJobs", "failJob", "updateJob", "createAgentInstance", "updateAgentInstance",
 	"activateAdHocSubProcessActivities", "createElementInstanceVariables", "resolveIncident",
 	"resolveProcessInstanceIncidents", "cancelProcessInstance", "resumeProcessInstance", "resolveSecrets",
 }
 
+// completions end a job or task, so existing work bounds the successful ones. Refusing one would make a worker repeat
+// or fail a job that it has done.
+var completions = []string{"completeJob", "throwJobError", "completeUserTask"}
+
 var administrationTags = []string{"Audit Log", "Backup", "Clock", "Cluster", "Exporting", "Recovery", "System"}
 
 func kindOfOperation(op *contract.Operation) requestKind {
-	k := requestKind{class: quota.General, hasTenantInHeader: op.EventuallyConsistent && !directoryTags[op.Tag]}
+	k := requestKind{
+		operation: op.ID, class: quota.General, hasTenantInHeader: op.EventuallyConsistent && !directoryTags[op.Tag],
+	}
 	switch {
 	case op.ID == "getAuthentication":
 		k.class = quota.Profile
+	case slices.Contains(completions, op.ID):
+		k.class = quota.Completion
 	case op.Tag == "Message" || op.Tag == "Signal":
 		k.class, k.hasTenantInBody = quota.Message, true
 	case op.Tag == "User task" || op.Tag == "Document" || slices.Contains(workOperations, op.ID):
 		k.class, k.hasTenantInHeader = quota.Work, k.hasTenantInHeader || op.Tag == "Document"
+		k.hasTenantInBody = op.ID == "activateJobs"
 	case slices.Contains([]string{"createProcessInstance", "evaluateConditionals", "evaluateDecision",
 		"createDeployment"}, op.ID):
 		k.hasTenantInBody = true
@@ -56,7 +66,7 @@ func kindOfConsoleRoute(path string) requestKind {
 	case "identity", "nodes", "exporters":
 		return requestKind{class: quota.General, isAdministration: true}
 	case "tasks":
-		return requestKind{class: quota.Work}
+		return requestKind{operation: "searchUserTasks", class: quota.Work}
 	}
 	return requestKind{class: quota.General}
 }
@@ -123,7 +133,11 @@ func (l *RateLimiter) serve(
 	access := l.api.cluster.Access(principal)
 	caller, tenants := engine.QuotaOwner(principal), []string{engine.DefaultTenant}
 	hasSeveralTenants := l.api.options.Tenants
-	if access != nil && l.api.options.Tenants {
+	switch {
+	case access != nil && kind.class == quota.Work && !mayAttempt(access, kind.operation, identity.RuleOf(kind.operation)):
+		// Searches and polls need no permission, but a caller who can get nothing must not delay the tenant's workers.
+		tenants, hasSeveralTenants = []string{""}, false
+	case access != nil && l.api.options.Tenants:
 		_, tenants = access.Tenants()
 		if hasSeveralTenants = len(tenants) > 1; len(tenants) == 0 {
 			tenants = []string{""}
@@ -131,8 +145,8 @@ func (l *RateLimiter) serve(
 	}
 	// selectTenant ignores a tenant that the caller does not belong to, whose quota it could otherwise use up.
 	selectTenant := func(own []string, id string) []string {
-		isMember := access != nil && id != "" && access.HasTenant(id)
-		if isUnchecked := access == nil && kind.hasTenantInBody; isMember || isUnchecked {
+		isMember, isUnchecked := access != nil && access.HasTenant(id), access == nil && kind.hasTenantInBody
+		if id != "" && (isMember || isUnchecked) {
 			return []string{id}
 		}
 		return own
@@ -141,12 +155,17 @@ func (l *RateLimiter) serve(
 	case hasSeveralTenants && kind.hasTenantInBody: // the tenant is known only when the body has been read
 		tenants = nil
 		r = r.WithContext(context.WithValue(r.Context(), namedTenantKey{}, func(id string) *Problem {
-			return l.take(kind.class, "", selectTenant(own, id))
+			return l.refuse(l.rates.Take(l.now(), kind.class, "", selectTenant(own, id)))
 		}))
 	case hasSeveralTenants && kind.hasTenantInHeader:
 		tenants = selectTenant(own, r.Header.Get(tenantHeader))
 	}
-	if problem := l.take(kind.class, caller, tenants); problem != nil {
+	count := l.rates.Take
+	if kind.class == quota.Completion {
+		count = l.rates.Check
+		w = &rejectionWriter{w, func() { l.rates.Take(l.now(), kind.class, caller, tenants) }}
+	}
+	if problem := l.refuse(count(l.now(), kind.class, caller, tenants)); problem != nil {
 		setSecurityHeaders(w.Header())
 		WriteProblem(w, r, problem)
 		return
@@ -158,15 +177,31 @@ func (l *RateLimiter) serve(
 func (l *RateLimiter) isExempt(principal identity.Principal, kind requestKind) bool {
 	switch {
 	case principal.Role != "": // of the built-in components' requests, only those of webhooks have an outside sender
-		return principal.Role != ConnectorRole || !kind.hasTenantInBody
+		return principal.Role != ConnectorRole || !kind.hasTenantInBody || kind.class == quota.Work
 	case principal.ID == "" && l.api.options.Protected: // a public operation, which must not use up a tenant's quota
 		return true
 	}
 	return kind.isAdministration && isAdmin(l.api, principal)
 }
 
-func (l *RateLimiter) take(class quota.Class, caller quota.Owner, tenants []string) *Problem {
-	refusal := l.rates.Take(l.now(), class, caller, tenants)
+// rejectionWriter calls onRejection if the response has a status from 400 to 499.
+type rejectionWriter struct {
+	http.ResponseWriter
+	onRejection func()
+}
+
+func (w *rejectionWriter) WriteHeader(status int) {
+	if status >= http.StatusBadRequest && status < http.StatusInternalServerError {
+		w.onRejection()
+	}
+	w.ResponseWriter.WriteHeader(status)
+}
+
+// Unwrap lets http.ResponseController reach the connection.
+func (w *rejectionWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+
+// refuse counts a refusal and returns its problem. refusal may be nil.
+func (l *RateLimiter) refuse(refusal *quota.Refusal) *Problem {
 	if refusal == nil {
 		return nil
 	}

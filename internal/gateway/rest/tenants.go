@@ -75,6 +75,9 @@ func (a *API) checkTenant(ctx context.Context, id string) error {
 // caller's.
 func (a *API) activationTenants(ctx context.Context, r *contract.JobActivationRequest) ([]string, error) {
 	if r.TenantFilter == contract.TenantFilterEnumAssigned {
+		if err := countAgainstTenant(ctx, ""); err != nil {
+			return nil, err
+		}
 		if access := a.cluster.Access(requestInfoFrom(ctx).principal); access != nil {
 			if all, some := access.Tenants(); !all {
 				return some, nil
