@@ -5218,7 +5218,6 @@ var opCreateAPIToken = operation{
 // IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CreateAPIToken(ctx context.Context, body APITokenRequest, opts ...CallOption) (*APITokenCreateResult, error) {
 	r := c.request(&opCreateAPIToken, opts)
-	body.TenantIDs = c.tenants(body.TenantIDs)
 	r.json(body)
 	return sendFor[APITokenCreateResult](ctx, r)
 }

@@ -36,6 +36,7 @@ test('a user creates a token with fewer permissions, sees it once and revokes it
   await button('Create a token').click()
   await dialog().getByLabel('Name', { exact: true }).fill('shop')
   await dialog().getByLabel('Permissions', { exact: true }).selectOption('some')
+  await dialog().getByLabel('Cancel process instance').waitFor({ state: 'detached' }) // bo lacks it
   await dialog().getByLabel('Resource ID').fill('order')
   await dialog().getByLabel('Create process instance').check()
   await s.confirm('Create')

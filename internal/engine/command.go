@@ -68,7 +68,7 @@ func (c Call) Authorize(subjects ...identity.Subject) *Rejection {
 		if !access.Permits(rule, s) {
 			return PermissionDenied(c.Operation, rule, s)
 		}
-		if all, _ := access.Tenants(); !all && s.ID == "" {
+		if all, _ := access.Tenants(); !all && s.ID == "" && !rule.AllowsSelf { // tokens and sessions have no tenant
 			rejection := Reject(NotFound, "The operation %s found no matching entity in your tenants.", c.Operation)
 			rejection.otherTenant = tenant != ""
 			return rejection

@@ -144,6 +144,7 @@ func (c *clientGenerator) emitMethod(e *emitter, op *Operation) {
 // emitDefaultTenant emits code that fills in the client's default tenant if the variable name has none.
 func (c *clientGenerator) emitDefaultTenant(e *emitter, o *Object, name string) {
 	switch tenants := findField(o, "tenantIds"); {
+	case o.Name == "APITokenRequest": // its tenants are a restriction, which must be explicit
 	case hasTenant(o) && o.Union != nil:
 		e.line("if %s != nil {\n%s = %s.inTenant(c)\n}", name, name, name)
 	case hasTenant(o):

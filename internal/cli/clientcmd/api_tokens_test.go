@@ -27,7 +27,7 @@ func TestCredentialCommands(t *testing.T) {
 	expect("tutti create api-token ci --permission USER:READ", `expected a value such as .*\n\[status 2]`)
 	id := expect("tutti create api-token ci --username bo --days 10 --permission USER:a:b:READ,UPDATE",
 		`cannot be shown again.\ntutti_(\w{16})_\w+\n$`)[1]
-	expect("tutti list api-tokens", id+` +ci +bo +\d+s ago +in 9d\n`)
+	expect("tutti list api-tokens", id+` +ci +bo +\d+s ago +in 9d .*USER`)
 	expect("tutti get api-token "+id+" --json", `"resourceId": "a:b",\s+"permissionTypes": \[\s+"READ",\s+"UPDATE"`)
 	expect("tutti delete api-token "+id, "^Done")
 	expect("tutti list api-tokens", "^No api tokens")

@@ -60,7 +60,8 @@ var resources = []resource{
 	{"authorization", []string{"auth"}, "authorizationKey=KEY ownerType=OWNER-TYPE ownerId=OWNER " +
 		"resourceType=RESOURCE-TYPE resourceId=RESOURCE permissionTypes=PERMISSIONS", ""},
 	{"api-token", []string{"token", "tokens"},
-		"tokenId=TOKEN name=NAME username=OWNER creationDate=CREATED expirationDate=EXPIRES", ""},
+		"tokenId=ID name=NAME username=OWNER creationDate=CREATED expirationDate=EXPIRES tenantIds=TENANTS " +
+			"permissions=PERMISSIONS", ""},
 	{"session", nil, "sessionId=SESSION username=USERNAME ipAddress=ADDRESS creationDate=CREATED", ""},
 	{"disabled-user", nil, "username=USERNAME disabledDate=DISABLED", ""},
 	{"user-sessions", nil, "", ""},

@@ -61,8 +61,8 @@ type failureClass struct {
 // ready to use. It is not safe for concurrent use.
 type LoginLimiter struct {
 	byClass     map[failureClass]*window[string]
-	lockedUsers window[string] // bounded by the number of users
-	logins      window[string] // likewise
+	firstOfUser window[[2]string] // by event and username, so it is bounded by the number of users
+	logins      window[string]    // likewise
 }
 
 // MaxLoginsPerUser limits the successful logins of a user per minute, each of which is audited.
@@ -74,12 +74,12 @@ func (l *LoginLimiter) AllowLogin(username string, now int64) bool {
 	return isAllowed
 }
 
-// Allow is like DenialLimiter.Allow for a failure that an address has caused. It always allows the first lockout of
-// each existing user in a period, so that no flood can hide an attack on a user.
+// Allow is like DenialLimiter.Allow for a failure that an address has caused. It always allows the first failure and
+// lockout of each existing user in a period, so that no flood can hide an attack on a user.
 func (l *LoginLimiter) Allow(c *RecordLogin, address string, now int64) (keep bool, missed int) {
 	class := failureClass{c.Event, c.Username != ""}
-	if class == (failureClass{Lockout, true}) {
-		if isFirst, _ := l.lockedUsers.allow(c.Username, now, 1, math.MaxInt); isFirst {
+	if class.hasUsername {
+		if isFirst, _ := l.firstOfUser.allow([2]string{string(c.Event), c.Username}, now, 1, math.MaxInt); isFirst {
 			return true, 0
 		}
 	}

@@ -22,8 +22,8 @@ func TestLoginFloodIsLimitedAndHidesNoLockout(t *testing.T) {
 	}{
 		{RecordLogin{Event: FailedLogin}, 1, 20},
 		{RecordLogin{Event: FailedLogin}, 200, 80},
-		{RecordLogin{Event: FailedLogin, Username: "ada"}, 200, 100},
-		{RecordLogin{Event: FailedLogin, Username: "bo"}, 200, 0},
+		{RecordLogin{Event: FailedLogin, Username: "ada"}, 200, 101},
+		{RecordLogin{Event: FailedLogin, Username: "bo"}, 200, 1},
 		{RecordLogin{Event: Lockout}, 200, 100},
 		{RecordLogin{Event: AddressLockout}, 200, 100},
 		{RecordLogin{Event: Lockout, Username: "ada"}, 200, 101},

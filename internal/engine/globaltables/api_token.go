@@ -108,7 +108,8 @@ type RevokeAPIToken struct{ ID string }
 func (c *RevokeAPIToken) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
 	token := tx.Globals.Directory().APIToken(c.ID)
 	if token == nil {
-		return nil, engine.Reject(engine.NotFound, "No API token with this id exists.")
+		return nil, engine.Reject(engine.NotFound,
+			"No API token with this id exists. The id is the middle part of the token tutti_ID_SECRET, not its name.")
 	}
 	return changeDirectory(tx, call, nil, identity.Change{Entry: token, Deleted: true})
 }

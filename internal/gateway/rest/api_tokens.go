@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
@@ -107,11 +106,11 @@ func toAPIToken(t *identity.APIToken) contract.APITokenResult {
 // apiTokenText returns the text of the API token that a request carries, or "". Clients that support only basic
 // authentication send the token as the password, with any username.
 func apiTokenText(r *http.Request) string {
-	scheme, text, _ := strings.Cut(r.Header.Get("Authorization"), " ")
-	if !strings.EqualFold(scheme, "Bearer") {
+	text := bearerToken(r)
+	if text == "" {
 		_, text, _ = r.BasicAuth()
 	}
-	if text = strings.TrimSpace(text); identity.APITokenID(text) == "" {
+	if identity.APITokenID(text) == "" {
 		return ""
 	}
 	return text

@@ -73,6 +73,13 @@ func TestAPITokenLifecycle(t *testing.T) {
 	asPassword.runScript(`GET /authentication/me -> 200 "username":"bo"`)
 	s.withBearer(strings.TrimSuffix(text, secret) + strings.Repeat("A", 26)).runScript(`GET /topology -> 401 unknown`)
 
+	api := &interruptedAPI{Handler: RequireAdmin(NewAPI(s.cluster, APIOptions{Protected: true}), nil)}
+	w := api.post("/", "", http.Header{"Authorization": {"Bearer " + text[:30]}})
+	if got := w.Header().Get("Www-Authenticate"); got != `Bearer realm="tutti", error="invalid_token"` ||
+		!strings.Contains(w.Body.String(), "not a complete API token") {
+		t.Errorf("a truncated token gets the challenge %q and %s", got, w.Body)
+	}
+
 	ada.runScript(`DELETE /roles/readonly-admin/users/bo -> 204`)
 	s.withBearer(text).runScript(`GET /users/ada -> 403`)
 	adminText, adminID := ada.createToken(`{"name":"ci"}`)

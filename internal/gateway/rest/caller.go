@@ -55,19 +55,22 @@ func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claim
 		principal, problem = apiTokens{a}.authenticate(text)
 		return principal, nil, problem
 	}
-	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
+	token := bearerToken(r)
 	switch {
-	case scheme == "":
+	case r.Header.Get("Authorization") == "":
 		return a.principalFromSession(r.Context())
+	case a.options.Provider == nil && token != "":
+		return principal, nil, a.unauthorized(
+			"the bearer token is not a complete API token, which has the form tutti_ID_SECRET")
 	case a.options.Provider == nil:
 		principal, problem = a.passwords.authenticate(r)
 		return principal, nil, problem
-	case !strings.EqualFold(scheme, "Bearer"):
+	case token == "":
 		return principal, nil, a.unauthorized(
 			"the Authorization header must use the Bearer scheme with an API token or an access token from the " +
 				"identity provider")
 	}
-	claims, err := a.options.Provider.Verify(r.Context(), strings.TrimSpace(token))
+	claims, err := a.options.Provider.Verify(r.Context(), token)
 	switch {
 	case errors.Is(err, oidc.ErrUnreachable):
 		a.logProviderOutage("A token could not be checked.", err)
@@ -81,6 +84,14 @@ func (a *API) verifyCaller(r *http.Request) (principal identity.Principal, claim
 		return principal, nil, a.unauthorized("the token is invalid: " + err.Error())
 	}
 	return a.principalFromClaims(claims, false)
+}
+
+// bearerToken returns the token of an Authorization header with the Bearer scheme, or "".
+func bearerToken(r *http.Request) string {
+	if scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " "); strings.EqualFold(scheme, "Bearer") {
+		return strings.TrimSpace(token)
+	}
+	return ""
 }
 
 type internalClientKey struct{}

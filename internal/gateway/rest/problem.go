@@ -119,7 +119,11 @@ func WriteProblem(w http.ResponseWriter, r *http.Request, p *Problem) {
 		w.Header().Set("Retry-After", strconv.FormatInt(int64(math.Ceil(p.RetryAfter.Seconds())), 10))
 	}
 	if p.Challenge != "" {
-		w.Header().Set("Www-Authenticate", p.Challenge)
+		challenge := p.Challenge
+		if bearerToken(r) != "" { // RFC 6750, section 3
+			challenge = `Bearer realm="tutti", error="invalid_token"`
+		}
+		w.Header().Set("Www-Authenticate", challenge)
 	}
 	_ = writeBody(w, p.Status, contract.ProblemType, detail.AppendJSON(make([]byte, 0, 256)))
 }

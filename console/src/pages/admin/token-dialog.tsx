@@ -1,6 +1,8 @@
 import { useRef, useState } from 'react'
 import { callApi, type Schemas } from '../../api/client'
 import type { Catalog, Permission, ResourceType } from '../../api/identity'
+import { useApi } from '../../api/query'
+import { sessionUser } from '../../api/session'
 import { tenants } from '../../api/tenant'
 import { Dialog } from '../../components/dialog'
 import { FormDialog, InputField, SelectField } from '../../components/form-dialog'
@@ -19,11 +21,26 @@ interface TokenDialogProps {
 
 const lifetimes = ['7', '30', '90', '365'].map((days): [string, string] => [days, `${days} days`])
 
+type Offered = Partial<Catalog['permissions']>
+
+// useOfferedPermissions returns the permissions that the user has, for an own token, and otherwise all permissions.
+function useOfferedPermissions(catalog: Catalog, owner?: string): Offered {
+  const isOwn = owner === sessionUser()
+  const { data } = useApi('searchOwnAuthorizations', { body: { page: { limit: 10_000 } } }, { enabled: isOwn })
+  if (!isOwn || !data?.authorizationsEnabled) return catalog.permissions
+  const has = (type: string, p: Permission) =>
+    data.items.some((a) => a.resourceType === type && a.permissionTypes.includes(p))
+  return Object.fromEntries(
+    Object.entries(catalog.permissions).map(([type, all]) => [type, all.filter((p) => has(type, p))]),
+  )
+}
+
 // TokenDialog creates an API token, optionally with fewer permissions and tenants than its owner has.
 export function TokenDialog({ username, catalog, onCreated, onClose }: TokenDialogProps) {
   const [days, setDays] = useState('90')
   const [scopes, setScopes] = useState<number[]>([]) // keys of the restrictions; none means all permissions
   const [tenant, setTenant] = useState('')
+  const offered = useOfferedPermissions(catalog, username)
   const addScope = () => setScopes([...scopes, (scopes.at(-1) ?? 0) + 1])
   const create = async (values: Record<string, string>, form: FormData) => {
     const permissions = scopes.map((key) => ({
@@ -75,7 +92,7 @@ export function TokenDialog({ username, catalog, onCreated, onClose }: TokenDial
         <ScopeFields
           key={key}
           id={key}
-          catalog={catalog}
+          offered={offered}
           onRemove={scopes.length > 1 ? () => setScopes(scopes.filter((k) => k !== key)) : undefined}
         />
       ))}
@@ -91,18 +108,20 @@ export function TokenDialog({ username, catalog, onCreated, onClose }: TokenDial
 }
 
 // ScopeFields selects permissions on one resource, or on all resources of a type. id makes its input names unique.
-function ScopeFields({ id, catalog, onRemove }: { id: number; catalog: Catalog; onRemove?: () => void }) {
-  const [type, setType] = useState<ResourceType>('PROCESS_DEFINITION')
+function ScopeFields({ id, offered, onRemove }: { id: number; offered: Offered; onRemove?: () => void }) {
+  const options = resourceOptions.filter(([type]) => offered[type]?.length)
+  const [selected, setType] = useState<ResourceType>()
+  const type = selected ?? options[0]?.[0]
   return (
     <>
       <div className="field-grid">
         <input type="hidden" name={`type ${id}`} value={type} />
-        <SelectField label="Resource type" value={type} options={resourceOptions} onChange={setType} />
+        <SelectField label="Resource type" value={type} options={options} onChange={setType} />
         <InputField label="Resource ID, or * for all" name={`id ${id}`} defaultValue="*" />
       </div>
       <fieldset key={type} className="field-grid">
         <legend className="label-like">Permissions on this resource</legend>
-        {catalog.permissions[type].map((p) => (
+        {offered[type]?.map((p) => (
           <label key={p} title={p}>
             <input type="checkbox" name={`permission ${id}`} value={p} />
             {capitalize(formatEnum(p))}

@@ -61,6 +61,7 @@ export function TokenList({ username }: { username?: string }) {
             cell: (t) => <OptionalLink href={entityHref('USER', t.username)}>{t.username}</OptionalLink>,
           },
           { header: 'Name', className: 'truncate', cell: (t) => <b>{t.name}</b> },
+          { header: 'ID', className: 'mono', cell: (t) => t.tokenId },
           { header: 'Access', className: 'fill wraps', cell: describeAccess },
           { header: 'Created', cell: (t) => <Timestamp time={t.creationDate} /> },
           {
