@@ -4,14 +4,14 @@ import (
 	"bytes"
 	"io"
 	"net/http"
-	"strings"
+	"regexp"
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// base is the path under which the API is served.
-const base = "/v2"
+// apiPath matches the path of an operation, without any prefix of the server.
+var apiPath = regexp.MustCompile(`(/cluster/v2|/v2|` + contract.TuttiBase + `)/.*`)
 
 // routes maps requests to operation IDs.
 var routes = func() *http.ServeMux {
@@ -84,13 +84,9 @@ func (c checkingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	prefix, path, ok := strings.Cut(r.URL.EscapedPath(), base+"/")
-	if !ok {
+	path := apiPath.FindString(r.URL.EscapedPath())
+	if path == "" {
 		return response, nil
-	}
-	path = base + "/" + path
-	if strings.HasSuffix(prefix, "/cluster") {
-		path = "/cluster" + path
 	}
 	probe, err := http.NewRequest(r.Method, path, nil)
 	if err != nil {
