@@ -74,8 +74,8 @@ func cascadeDelete(tx *engine.Tx, e identity.Entry, ref identity.Ref) []identity
 	return deletions
 }
 
-// userDataDeletions returns the deletions of a user's saved views, sessions, API tokens and disabled state. A later user
-// of the same name must not inherit them.
+// userDataDeletions returns the deletions of a user's saved views, sessions, API tokens and disabled state. A later
+// user of the same name must not inherit them.
 func userDataDeletions(d *identity.Directory, user identity.Ref) []identity.Change {
 	deletions := sessionDeletions(d, user.ID)
 	for _, v := range d.Views(user.ID) {

@@ -45,7 +45,8 @@ func (c *EnableUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reje
 	d, user := tx.Globals.Directory(), identity.Ref{Type: identity.TypeUser, ID: c.Username}
 	switch {
 	case d.IsDisabled(user):
-		return changeDirectory(tx, call, nil, identity.Change{Entry: &identity.DisabledUser{Username: user.ID}, Deleted: true})
+		entry := &identity.DisabledUser{Username: user.ID}
+		return changeDirectory(tx, call, nil, identity.Change{Entry: entry, Deleted: true})
 	case !c.IsExternal && d.User(user.ID) == nil:
 		return nil, rejectMissing(user)
 	}
