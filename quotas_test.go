@@ -263,6 +263,7 @@ func TestQuotaNeverRefusesTheCompletionOfActivatedJobs(t *testing.T) {
 	again := "POST /v2/jobs/" + keys[0][1] + "/completion"
 	s.expect("ada", again, "{}", 404)
 	s.expectRefusal("ada", again, "{}", "1 failed completion requests per second")
+	s.expect("bob", again, "{}", 404) // the other callers of the tenant are not affected
 }
 
 func TestQuotaOfWorkIsNotUsedByOthers(t *testing.T) {
@@ -277,7 +278,7 @@ func TestQuotaOfWorkIsNotUsedByOthers(t *testing.T) {
 		s.expect("eve", "POST /v2/user-tasks/search", "{}", 200) // she has no permission
 		s.expect("max", "POST /v2/jobs/activation", poll("blue"), 200)
 	}
-	s.expect("max", "POST /v2/jobs/activation", poll("red"), 200)
+	s.expect("max", "POST /v2/jobs/activation", poll(`red","red`), 200) // counts once
 	s.expectRefusal("ada", "POST /v2/jobs/activation", poll("red"), "1 work requests")
 }
 

@@ -28,8 +28,9 @@ const (
 )
 
 type bucketKey struct {
-	owner Owner
-	class Class
+	owner  Owner
+	class  Class
+	caller Owner // only for a tenant's class Completion, in which one caller must not block the others
 }
 
 // Rates limits the request rates on one node. A bucket holds the requests of one second. It is safe for concurrent use.
@@ -73,9 +74,13 @@ func (r *Rates) Check(now time.Time, class Class, caller Owner, tenants []string
 
 // selectBuckets returns the buckets of the caller and the tenant, which may be nil, and a refusal if one is empty.
 func (r *Rates) selectBuckets(now time.Time, class Class, caller Owner, tenants []string) ([2]*rate.Limiter, *Refusal) {
-	owners, buckets := [2]Owner{caller}, [2]*rate.Limiter{r.bucket(now, bucketKey{caller, class})}
+	owners, buckets := [2]Owner{caller}, [2]*rate.Limiter{r.bucket(now, bucketKey{owner: caller, class: class})}
 	for _, id := range tenants {
-		b := r.bucket(now, bucketKey{Tenant(id), class})
+		key := bucketKey{owner: Tenant(id), class: class}
+		if class == Completion {
+			key.caller = caller
+		}
+		b := r.bucket(now, key)
 		if b != nil && (buckets[1] == nil || b.TokensAt(now) > buckets[1].TokensAt(now)) {
 			owners[1], buckets[1] = Tenant(id), b
 		}

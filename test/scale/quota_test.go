@@ -72,7 +72,7 @@ func (n node) postAs(tenant, path, contentType, body string) int {
 // traffic is the outcome of one tenant's requests in a phase.
 type traffic struct {
 	mu sync.Mutex
-	// The latencies of the accepted requests. In the first second of a phase, a flood uses the burst that its quota allows.
+	// The latencies of the accepted requests. In the first second of a phase, a flood uses its quota's burst.
 	firstSecond, latencies []time.Duration
 	refused                int
 }

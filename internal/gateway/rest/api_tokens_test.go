@@ -139,7 +139,8 @@ func TestExpiredAPITokens(t *testing.T) {
 	s.as("ada").createToken(`{"name":"new"}`)
 	s.withBearer(recent).runScript(`GET /topology -> 401 'recent' expired at`)
 	found := s.as("ada").must("POST", "/tutti/v1/api-tokens/search", `{"sort":[{"field":"expirationDate"}]}`)
-	if found.text("items", 0, "name") != "recent" || found.text("items", 1, "name") != "new" || found.at("items", 2) != nil {
+	if found.text("items", 0, "name") != "recent" || found.text("items", 1, "name") != "new" ||
+		found.at("items", 2) != nil {
 		t.Errorf("want the tokens recent and new, got %v", found)
 	}
 }

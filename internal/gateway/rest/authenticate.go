@@ -208,6 +208,8 @@ func (a *API) requireCaller(r *http.Request) (identity.Principal, *Problem) {
 	principal, _, problem := a.identify(r)
 	if problem == nil && a.options.Protected && principal.ID == "" {
 		problem = a.unauthorized(a.credentialsHint())
+	} else if problem != nil && principal.ID != "" && a.cluster.Directory().IsDisabled(principal.Ref) {
+		a.logins.recordDisabledUser(r, principal.ID)
 	}
 	return principal, problem
 }

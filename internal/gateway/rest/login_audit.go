@@ -26,8 +26,10 @@ func (l *loginAuditor) checkLoginRate(username string, now time.Time) *Problem {
 	if l.limiter.AllowLogin(username, now.UnixMilli()) {
 		return nil
 	}
-	return resourceExhausted(fmt.Sprintf(
+	problem := resourceExhausted(fmt.Sprintf(
 		"a user can log in %d times per minute: reuse the session, or give a program an API token", audit.MaxLoginsPerUser))
+	problem.RetryAfter = time.Minute
+	return problem
 }
 
 // recordLoginOrLogout audits a login or logout, and waits until the entry is durable.

@@ -30,8 +30,8 @@ var workOperations = []string{
 	"resolveProcessInstanceIncidents", "cancelProcessInstance", "resumeProcessInstance", "resolveSecrets",
 }
 
-// completions end a job or task, so existing work bounds the successful ones. Refusing one would make a worker repeat
-// or fail a job that it has done.
+// completions end a job or task, so existing work bounds the successful ones. Only rejected ones count, because a
+// refusal would make a worker repeat or fail a job that it has done.
 var completions = []string{"completeJob", "throwJobError", "completeUserTask"}
 
 var administrationTags = []string{"Audit Log", "Backup", "Clock", "Cluster", "Exporting", "Recovery", "System"}
@@ -116,7 +116,7 @@ func (l *RateLimiter) Console(next http.Handler) http.Handler {
 	})
 }
 
-// namedTenantKey is the context key of a func(tenant string) *Problem that counts the request against its tenant.
+// namedTenantKey is the context key of a func([]string) *Problem that counts the request against one of its tenants.
 type namedTenantKey struct{}
 
 // serve counts a request and passes it to next, or refuses it.
@@ -143,22 +143,30 @@ func (l *RateLimiter) serve(
 			tenants = []string{""}
 		}
 	}
-	// selectTenant ignores a tenant that the caller does not belong to, whose quota it could otherwise use up.
-	selectTenant := func(own []string, id string) []string {
-		isMember, isUnchecked := access != nil && access.HasTenant(id), access == nil && kind.hasTenantInBody
-		if id != "" && (isMember || isUnchecked) {
-			return []string{id}
+	// selectTenants ignores the tenants that the caller does not belong to, whose quotas it could otherwise use up.
+	selectTenants := func(own []string, named ...string) []string {
+		if access == nil && kind.hasTenantInBody && len(named) > 0 {
+			return named[:1]
 		}
-		return own
+		selected := slices.DeleteFunc(slices.Clone(own), func(id string) bool { return !slices.Contains(named, id) })
+		if len(selected) == 0 {
+			return own
+		}
+		return selected
 	}
 	switch own := tenants; {
 	case hasSeveralTenants && kind.hasTenantInBody: // the tenant is known only when the body has been read
 		tenants = nil
-		r = r.WithContext(context.WithValue(r.Context(), namedTenantKey{}, func(id string) *Problem {
-			return l.refuse(l.rates.Take(l.now(), kind.class, "", selectTenant(own, id)))
+		isCounted := false
+		r = r.WithContext(context.WithValue(r.Context(), namedTenantKey{}, func(named []string) *Problem {
+			if isCounted {
+				return nil
+			}
+			isCounted = true
+			return l.refuse(l.rates.Take(l.now(), kind.class, "", selectTenants(own, named...)))
 		}))
 	case hasSeveralTenants && kind.hasTenantInHeader:
-		tenants = selectTenant(own, r.Header.Get(tenantHeader))
+		tenants = selectTenants(own, r.Header.Get(tenantHeader))
 	}
 	count := l.rates.Take
 	if kind.class == quota.Completion {
@@ -209,10 +217,10 @@ func (l *RateLimiter) refuse(refusal *quota.Refusal) *Problem {
 	return resourceExhausted(refusal.Message())
 }
 
-// countAgainstTenant counts a request against the tenant in its body, if RateLimiter has not counted it yet.
-func countAgainstTenant(ctx context.Context, id string) error {
-	if count, ok := ctx.Value(namedTenantKey{}).(func(string) *Problem); ok {
-		if problem := count(id); problem != nil {
+// countAgainstTenant counts a request against one of the tenants in its body, unless it has been counted.
+func countAgainstTenant(ctx context.Context, ids ...string) error {
+	if count, ok := ctx.Value(namedTenantKey{}).(func([]string) *Problem); ok {
+		if problem := count(ids); problem != nil {
 			return problem
 		}
 	}

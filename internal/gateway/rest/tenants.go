@@ -74,10 +74,14 @@ func (a *API) checkTenant(ctx context.Context, id string) error {
 // activationTenants returns the tenants to activate jobs for: the listed ones or, with the ASSIGNED filter, the
 // caller's.
 func (a *API) activationTenants(ctx context.Context, r *contract.JobActivationRequest) ([]string, error) {
+	named := r.TenantIDs
 	if r.TenantFilter == contract.TenantFilterEnumAssigned {
-		if err := countAgainstTenant(ctx, ""); err != nil {
-			return nil, err
-		}
+		named = nil
+	}
+	if err := countAgainstTenant(ctx, named...); err != nil {
+		return nil, err
+	}
+	if r.TenantFilter == contract.TenantFilterEnumAssigned {
 		if access := a.cluster.Access(requestInfoFrom(ctx).principal); access != nil {
 			if all, some := access.Tenants(); !all {
 				return some, nil
