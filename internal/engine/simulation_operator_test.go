@@ -241,7 +241,8 @@ func (s *simulation) count(command string) { s.coverage[command[strings.IndexByt
 
 // notSimulated matches the identity, decision and clock commands, which other tests cover.
 var notSimulated = regexp.MustCompile(
-	`^(CreateAdmin|Change(User|Container|Membership|MappingRule|Authorization)|.*Decision.*|PinClock|ResetClock)$`)
+	`^(CreateAdmin|Change(User|Container|Membership|MappingRule|Authorization)|(En|Dis)ableUser|.*APIToken|` +
+		`End(Session|UserSessions)|.*Decision.*|PinClock|ResetClock)$`)
 
 // checkComplete reports API commands and element types that no simulation has covered.
 func (r coverage) checkComplete(t *testing.T) {
