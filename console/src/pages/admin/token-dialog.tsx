@@ -6,6 +6,7 @@ import { sessionUser } from '../../api/session'
 import { tenants } from '../../api/tenant'
 import { Dialog } from '../../components/dialog'
 import { FormDialog, InputField, SelectField } from '../../components/form-dialog'
+import { serverNow } from '../../lib/clock'
 import { capitalize, formatEnum, formatFullDate } from '../../lib/format'
 import { notify } from '../../lib/toasts'
 import { resourceOptions } from './resources'
@@ -52,7 +53,7 @@ export function TokenDialog({ username, catalog, onCreated, onClose }: TokenDial
     const body = {
       name: values.name.trim(),
       username: username ?? values.username.trim(),
-      expirationDate: new Date(Date.now() + Number(days) * 86_400_000).toISOString(),
+      expirationDate: new Date(serverNow() + Number(days) * 86_400_000).toISOString(),
       permissions: permissions.length ? permissions : undefined,
       tenantIds: tenant ? [tenant] : undefined,
     }

@@ -5,6 +5,7 @@ import { completeList, useAll } from '../../api/list'
 import { Timestamp } from '../../components/cells'
 import { confirmAction } from '../../components/confirm'
 import { DataList } from '../../components/data-list'
+import { serverNow } from '../../lib/clock'
 import { formatEnum } from '../../lib/format'
 import { entityHref } from './entity-kinds'
 import { canManageCredentials, OptionalLink } from './layout'
@@ -69,7 +70,7 @@ export function TokenList({ username }: { username?: string }) {
             cell: (t) => (
               <>
                 <Timestamp time={t.expirationDate} />{' '}
-                {Date.parse(t.expirationDate) < Date.now() && <span className="pill error">Expired</span>}
+                {Date.parse(t.expirationDate) < serverNow() && <span className="pill error">Expired</span>}
               </>
             ),
           },
