@@ -40,7 +40,9 @@ export function TaskBrowser({ view, isTable, openId, username }: TaskBrowserProp
   const completedId = useRef<string>(undefined) // the list may still contain this task
   const first = list.items.find((task) => view === 'completed' || taskId(task) !== completedId.current)
   useEffect(() => {
-    const isUnselected = !openId && !isTable && /\/tasks\/?$/.test(location.pathname)
+    // The effect runs after the paint, so the user may have selected another view since.
+    const isSameView = (new URLSearchParams(location.search).get('view') ?? view) === view
+    const isUnselected = !openId && !isTable && isSameView && /\/tasks\/?$/.test(location.pathname)
     if (isUnselected && first && matchMedia('(min-width: 900px)').matches) navigate(href(first), { replace: true })
   }, [openId, isTable, first])
   const openNext = () => {
