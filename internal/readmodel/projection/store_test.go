@@ -119,7 +119,7 @@ func feed(t testing.TB, s *Store, partition int32, position int64, records ...re
 
 func wait(t testing.TB, s *Store, partition int32, position int64) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute) // allows for the race detector
 	defer cancel()
 	if err := s.Wait(ctx, partition, position); err != nil {
 		t.Fatal(err)
