@@ -50,7 +50,7 @@ func NewRates(c *Config) *Rates {
 	return &Rates{config: c}
 }
 
-// Take counts a request against its caller and one of the tenants, or against nobody if it returns a refusal. Of the
+// Take counts a request against its caller and one of the tenants. A refused request is not counted. Of the
 // tenants that have a limit, it selects the one with the most requests left. caller and tenants may be empty.
 func (r *Rates) Take(now time.Time, class Class, caller Owner, tenants []string) *Refusal {
 	r.mu.Lock()

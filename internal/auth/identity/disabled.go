@@ -6,7 +6,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// DisabledUser marks a user who may not authenticate. It is not a field of User, because the users of an identity
+// DisabledUser marks a user whose credentials are refused. It is not a field of User, because the users of an identity
 // provider can be disabled too.
 type DisabledUser struct {
 	Username   string

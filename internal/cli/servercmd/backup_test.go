@@ -127,7 +127,7 @@ func TestInvalidBackupSettingsFailStartup(t *testing.T) {
 	}
 }
 
-// Whoever may upload a document could otherwise add a backup, which a restore would select as the newest.
+// A document upload could otherwise add a backup, which a restore would select as the newest.
 func TestBackupsInsideADocumentStoreFailStartup(t *testing.T) {
 	endpoint := s3test.New(t).URL
 	t.Setenv("AWS_ACCESS_KEY_ID", "key")

@@ -12,7 +12,7 @@ import (
 )
 
 // changeDirectory applies identity changes on all partitions and then responds with value. With authorization enabled
-// it rejects removing the last enabled administrator, because nobody could then manage the cluster.
+// it rejects removing the last enabled administrator, which would leave the cluster unmanageable.
 func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...identity.Change) (any, *engine.Rejection) {
 	next := tx.Globals.Directory().With(changes...)
 	if call.Caller.Access != nil && slices.ContainsFunc(changes, endsMembership) &&

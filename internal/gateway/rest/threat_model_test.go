@@ -29,7 +29,7 @@ func TestTaskWorkerCannotUseTasksOfOthers(t *testing.T) {
 		POST TASK/assignment {"assignee":"bo","allowOverride":false} -> 403
 		POST TASK/completion {} -> 403`
 	for _, change := range []string{
-		`GET TASK -> 200`, // offered to nobody
+		`GET TASK -> 200`, // the task has no candidates
 		`PATCH TASK {"changeset":{"candidateUsers":["cy"],"candidateGroups":["bo"]}} -> 204`,
 		`POST TASK/assignment {"assignee":"cy"} -> 204`,
 	} {
