@@ -104,9 +104,16 @@ func (c *Config) all() map[string]Limits {
 	return all
 }
 
-// Has reports whether any owner has a limit of a kind. It visits all overrides, so callers should keep the result.
+// Has reports whether any owner has a limit of a kind.
 func (c *Config) Has(kind Kind) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(c.all())), func(l Limits) bool { return l.of(kind) > 0 })
+	for _, overrides := range []map[string]Limits{c.Tenants, c.Users, c.Clients} {
+		for _, limits := range overrides {
+			if limits.of(kind) > 0 {
+				return true
+			}
+		}
+	}
+	return c.Tenant.of(kind) > 0 || c.Caller.of(kind) > 0
 }
 
 // Server describes the settings on which the effect of a quota depends.

@@ -9,8 +9,8 @@ const maxDisabledUsers = 100_000
 
 // DisableUser disables a user and ends the user's sessions.
 type DisableUser struct {
-	User       identity.DisabledUser
-	IsExternal bool // an identity provider manages the users, so any username exists
+	User          identity.DisabledUser
+	ExternalTypes []identity.Type // see ChangeMembership
 }
 
 // Execute implements engine.Command.
@@ -18,7 +18,7 @@ func (c *DisableUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 	d, user := tx.Globals.Directory(), identity.Ref{Type: identity.TypeUser, ID: c.User.Username}
 	change := identity.Change{Entry: &c.User}
 	switch {
-	case !c.IsExternal && d.User(user.ID) == nil:
+	case !exists(d, user, c.ExternalTypes):
 		return nil, rejectMissing(user)
 	case d.IsDisabled(user):
 		return nil, nil
@@ -36,8 +36,8 @@ func (c *DisableUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 
 // EnableUser reverses DisableUser, except that the ended sessions stay ended.
 type EnableUser struct {
-	Username   string
-	IsExternal bool // see DisableUser
+	Username      string
+	ExternalTypes []identity.Type // see ChangeMembership
 }
 
 // Execute implements engine.Command.
@@ -47,7 +47,7 @@ func (c *EnableUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reje
 	case d.IsDisabled(user):
 		entry := &identity.DisabledUser{Username: user.ID}
 		return changeDirectory(tx, call, nil, identity.Change{Entry: entry, Deleted: true})
-	case !c.IsExternal && d.User(user.ID) == nil:
+	case !exists(d, user, c.ExternalTypes):
 		return nil, rejectMissing(user)
 	}
 	return nil, nil

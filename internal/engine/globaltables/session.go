@@ -90,15 +90,15 @@ func (c *EndSession) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejecti
 
 // EndUserSessions deletes all sessions of a user.
 type EndUserSessions struct {
-	Username   string
-	IsExternal bool // see DisableUser
+	Username      string
+	ExternalTypes []identity.Type // see ChangeMembership
 }
 
 // Execute implements engine.Command.
 func (c *EndUserSessions) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) {
-	d := tx.Globals.Directory()
-	if !c.IsExternal && d.User(c.Username) == nil {
-		return nil, rejectMissing(identity.Ref{Type: identity.TypeUser, ID: c.Username})
+	d, user := tx.Globals.Directory(), identity.Ref{Type: identity.TypeUser, ID: c.Username}
+	if !exists(d, user, c.ExternalTypes) {
+		return nil, rejectMissing(user)
 	}
 	changeSessions(tx, sessionDeletions(d, c.Username)...)
 	return nil, nil

@@ -39,9 +39,6 @@ func IsAPIPath(path string) bool {
 	return strings.HasPrefix(strings.TrimPrefix(path, "/cluster"), "/v2/") || strings.HasPrefix(path, TuttiBase+"/")
 }
 
-// IsTuttiOnly reports whether the operation is below TuttiBase.
-func (o *Operation) IsTuttiOnly() bool { return strings.HasPrefix(o.FullPath, TuttiBase+"/") }
-
 // IsImplemented reports whether h has a handler for the operation.
 func (o *Operation) IsImplemented(h *Handlers) bool { return o.isImplemented(h) }
 

@@ -236,7 +236,7 @@ func (m *matrix) addCredentials(hash []byte) {
 	for _, cmd := range []engine.Command{
 		&globaltables.CreateAPIToken{Token: identity.APIToken{ID: "bo-token", Name: "ci", Username: "bo"}},
 		&globaltables.OpenSession{Session: session},
-		&globaltables.DisableUser{User: identity.DisabledUser{Username: "cy"}, IsExternal: true},
+		&globaltables.DisableUser{User: identity.DisabledUser{Username: "cy"}, ExternalTypes: []identity.Type{ada.Type}},
 	} {
 		if _, err := m.server.cluster.Execute(m.t.Context(), ada, cmd); err != nil {
 			m.t.Fatal(err)

@@ -149,11 +149,12 @@ func (a *API) principalFromSession(ctx context.Context) (principal identity.Prin
 	if s = a.cluster.Directory().Session(s.ID); s == nil {
 		return principal, nil, a.unauthorized("the session has ended: log in again")
 	}
-	if reason := sessionEndReason(a, s); reason != "" {
+	claims := s.Claims()
+	if reason := sessionEndReason(a, s, claims); reason != "" {
 		return principal, nil, a.unauthorized("the session has ended because " + reason + ": log in again")
 	}
 	if s.IsExternal() {
-		return a.principalFromClaims(s.Claims(), true)
+		return a.principalFromClaims(claims, true)
 	}
 	return identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: s.Username}}, nil, nil
 }

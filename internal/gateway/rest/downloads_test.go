@@ -142,7 +142,8 @@ func TestItemsWithoutInstanceHaveEmptyVariableColumns(t *testing.T) {
 func TestOnlySearchesCanBeDownloaded(t *testing.T) {
 	for _, op := range contract.Operations {
 		isSearch, canDownload := strings.HasSuffix(op.Path, "/search"), len(searchColumns()[op.ID]) > 0
-		if (isSearch && !op.IsTuttiOnly()) != canDownload && !strings.Contains(op.Path, "/statistics/") {
+		if (isSearch && !strings.HasPrefix(op.Path, contract.TuttiBase+"/")) != canDownload &&
+			!strings.Contains(op.Path, "/statistics/") {
 			t.Errorf("%s can be downloaded: %t", op.ID, canDownload)
 		}
 	}

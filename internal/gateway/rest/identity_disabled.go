@@ -12,14 +12,14 @@ import (
 
 // registerDisabledUsers sets the handlers that disable, enable and list users.
 func (ih identityHandlers) registerDisabledUsers(h *contract.Handlers) {
-	isExternal := ih.api.options.Provider != nil
+	external := ih.api.ExternalTypes()
 	h.DisableUser = func(ctx context.Context, in *contract.DisableUserInput) error {
 		user := identity.DisabledUser{Username: in.Username, DisabledAt: time.Now().UnixMilli()}
-		_, err := execute[any](ctx, ih.api, &globaltables.DisableUser{User: user, IsExternal: isExternal})
+		_, err := execute[any](ctx, ih.api, &globaltables.DisableUser{User: user, ExternalTypes: external})
 		return err
 	}
 	h.EnableUser = func(ctx context.Context, in *contract.EnableUserInput) error {
-		_, err := execute[any](ctx, ih.api, &globaltables.EnableUser{Username: in.Username, IsExternal: isExternal})
+		_, err := execute[any](ctx, ih.api, &globaltables.EnableUser{Username: in.Username, ExternalTypes: external})
 		return err
 	}
 	fields := search.ListFields[*identity.DisabledUser]{

@@ -19,17 +19,17 @@ func (ih identityHandlers) registerSessions(h *contract.Handlers) {
 	}
 	h.EndUserSessions = func(ctx context.Context, in *contract.EndUserSessionsInput) error {
 		_, err := execute[any](ctx, ih.api,
-			&globaltables.EndUserSessions{Username: in.Username, IsExternal: ih.api.options.Provider != nil})
+			&globaltables.EndUserSessions{Username: in.Username, ExternalTypes: ih.api.ExternalTypes()})
 		return err
 	}
 }
 
-// sessionEndReason explains why a stored session is no longer valid, or returns "" if it is.
-func sessionEndReason(a *API, s *identity.Session) string {
+// sessionEndReason explains why a stored session is no longer valid, or returns "" if it is. claims are those of s.
+func sessionEndReason(a *API, s *identity.Session, claims identity.Claims) string {
 	switch provider := a.options.Provider; {
 	case isPastMaxAge(s, time.Now()):
 		return "it has reached its maximum age"
-	case s.IsExternal() != (provider != nil) || provider != nil && s.Claims()["iss"] != provider.Config().Issuer:
+	case s.IsExternal() != (provider != nil) || provider != nil && claims["iss"] != provider.Config().Issuer:
 		return "the identity provider changed"
 	case a.cluster.Directory().HasOldPassword(s):
 		return "the password was changed"
@@ -46,17 +46,16 @@ var sessionFields = search.ListFields[*identity.Session]{
 func (ih identityHandlers) searchSessions(
 	ctx context.Context, in *contract.SearchSessionsInput,
 ) (*contract.SessionSearchResult, error) {
-	d := ih.api.cluster.Directory()
+	permitted := permittedEntries(ctx, ih.api, ih.api.cluster.Directory().Sessions(), sessionFields["username"])
 	current, _ := ctx.Value(sessionKey{}).(*identity.Session)
 	valid := func(yield func(*identity.Session) bool) {
-		for s := range d.Sessions() {
-			if sessionEndReason(ih.api, s) == "" && !yield(s) {
+		for s := range permitted {
+			if sessionEndReason(ih.api, s, s.Claims()) == "" && !yield(s) {
 				return
 			}
 		}
 	}
-	page, items, err := searchInMemory(permittedEntries(ctx, ih.api, valid, sessionFields["username"]),
-		func(s *identity.Session) string { return s.ID }, sessionFields, &in.Body,
+	page, items, err := searchInMemory(valid, func(s *identity.Session) string { return s.ID }, sessionFields, &in.Body,
 		func(s *identity.Session) contract.SessionResult {
 			created := time.UnixMilli(s.CreatedAt).UTC()
 			return contract.SessionResult{
